@@ -116,7 +116,7 @@ public final class ElectorBuilder {
    *     when it is encoded as in a URL
    */
   public ElectorBuilder application(String name) {
-    MasterIds.draw(name); // so that a wrong name fails here
+    MasterIds.draw(Objects.requireNonNull(name, "name")); // so that a wrong name fails here
     application = name;
     return this;
   }

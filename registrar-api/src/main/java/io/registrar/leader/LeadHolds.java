@@ -7,9 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Counts the work for which a term delays a voluntary end. Thread-safe. */
 final class LeadHolds {
+  private static final Logger LOG = LoggerFactory.getLogger(LeadHolds.class);
+
   /** A shutdown has 20 seconds in all, and needs a few of them to end the term and close. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
 
@@ -36,7 +40,17 @@ final class LeadHolds {
       ending = true;
     }
     release(this);
-    released.completeOnTimeout(false, LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS).thenRun(end);
+    released
+        .completeOnTimeout(false, LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS)
+        .thenAccept(
+            inTime -> {
+              end.run();
+              if (!inTime) {
+                LOG.warn(
+                    "the term ends although some work still holds the lead after {} s",
+                    LONGEST_WAIT.toSeconds());
+              }
+            });
   }
 
   private void release(Object hold) {

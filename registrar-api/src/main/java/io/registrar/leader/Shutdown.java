@@ -44,6 +44,7 @@ final class Shutdown {
   /** Waits for the elector's thread to stop. */
   void awaitStop(CountDownLatch stopped, BooleanSupplier hasTerm) {
     Deadline end = Deadline.after(left());
+    boolean hadTime = !end.hasPassed();
     boolean over = false;
     while (!over && !end.hasPassed()) {
       over =
@@ -51,6 +52,9 @@ final class Shutdown {
               || !hasTerm.getAsBoolean();
     }
     leave(end.left());
+    if (hadTime && !over) {
+      LOG.warn("the term has not ended in time; the shutdown goes on without waiting for it");
+    }
   }
 
   /** Runs the closing on a thread of its own, and waits for it. */

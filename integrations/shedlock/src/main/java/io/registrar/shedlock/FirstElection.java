@@ -7,6 +7,7 @@ import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class FirstElection {
-  /** Longer than the default lease of a leader that was killed. */
+  /** Longer than the default lease, which this instance's killed predecessor may still hold. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
 
   private static final Logger LOG = LoggerFactory.getLogger(RegistrarLockProvider.class);
@@ -25,6 +26,7 @@ final class FirstElection {
 
   private final LeaderElector elector;
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger waiting = new AtomicInteger();
   private @Nullable Deadline waitEnds; // guarded by this
   private volatile boolean over;
 
@@ -32,9 +34,20 @@ final class FirstElection {
     this.elector = elector;
   }
 
-  /** Whether a request that is made now must wait. */
-  boolean isPending() {
-    return !over && elector.registrar().isEmpty();
+  /** Waits if nobody has led yet. Returns whether the request for this lock may go on. */
+  boolean admits(String id) {
+    if (over || elector.registrar().isPresent()) {
+      if (waiting.get() > 0) { // this run may be over before a waiting request wakes up
+        seen.add(id);
+      }
+      return true;
+    }
+    waiting.incrementAndGet();
+    try {
+      return awaitWhileFree(id);
+    } finally {
+      waiting.decrementAndGet();
+    }
   }
 
   /** To be called before any lock's record is removed. May block for a few seconds. */
@@ -50,8 +63,8 @@ final class FirstElection {
     }
   }
 
-  /** Waits for it, and returns whether this lock has been free all that time. */
-  boolean awaitWhileFree(String id) {
+  /** Of the requests that wait for one lock, only one goes on, and only if it was never held. */
+  private boolean awaitWhileFree(String id) {
     Deadline end = deadline();
     try {
       for (check(); !over && !seen.contains(id); check()) {
@@ -67,7 +80,7 @@ final class FirstElection {
       Thread.currentThread().interrupt();
       return false;
     }
-    return !seen.contains(id);
+    return seen.add(id);
   }
 
   private synchronized Deadline deadline() {

@@ -4,10 +4,13 @@ import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.leader.LeaderElector;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -22,14 +25,19 @@ final class LockDesk {
   private static final String UNEXTENDED = "is not extended, and may run out while this run lasts";
   private static final String UNRELEASED = "is not released, and may stay until lockAtMostFor";
 
+  /** Longer than the default store timeout, so only a blocked operation makes a commit miss it. */
+  static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+
   private final LeaderElector elector;
+  private final Duration answerWithin;
   private final LockCountdown countdown;
   private final LockOperations operations;
   private final AtomicBoolean skippedAsStandby = new AtomicBoolean();
   final FirstElection firstElection;
   final RunningLocks runs;
 
-  LockDesk(LeaderElector elector, LockCountdown countdown) {
+  LockDesk(LeaderElector elector, LockCountdown countdown, Duration answerWithin) {
+    this.answerWithin = answerWithin;
     this.elector = elector;
     this.countdown = countdown;
     this.operations = new LockOperations(countdown);
@@ -38,8 +46,7 @@ final class LockDesk {
   }
 
   Optional<SimpleLock> lock(LockConfiguration wanted) {
-    if (firstElection.isPending()
-        && !firstElection.awaitWhileFree(StoredLock.idOf(wanted.getName()))) {
+    if (!firstElection.admits(StoredLock.idOf(wanted.getName()))) {
       return Optional.empty();
     }
     RunningLocks.Run run = runs.begin().orElse(null);
@@ -113,7 +120,14 @@ final class LockDesk {
       }
       try {
         // Unlike applyAndWait, this submits the release of a run that was interrupted.
-        return registrar.get().apply(operation).get().result();
+        return registrar
+            .get()
+            .apply(operation)
+            .get(answerWithin.toMillis(), TimeUnit.MILLISECONDS)
+            .result();
+      } catch (TimeoutException e) {
+        return failed(
+            otherwise, "its commit has had no answer for " + answerWithin.toSeconds() + " s");
       } catch (ExecutionException e) {
         return failed(otherwise, String.valueOf(e.getCause()));
       } catch (Refusal e) {

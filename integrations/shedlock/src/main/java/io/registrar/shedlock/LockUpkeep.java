@@ -54,6 +54,7 @@ final class LockUpkeep implements Runnable {
     Optional<Registrar> registrar = elector.registrar();
     desk.firstElection.check();
     desk.runs.endBy(began);
+    desk.runs.holdIn(registrar);
     Optional<Registry> registry =
         registrar.map(Registrar::registry).or(() -> elector.lastCopy().map(RegistryCopy::registry));
     if (registry.isPresent()) {

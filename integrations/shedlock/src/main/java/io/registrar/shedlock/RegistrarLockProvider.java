@@ -39,7 +39,7 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider, Auto
    */
   public RegistrarLockProvider(LeaderElector elector) {
     LockCountdown countdown = new LockCountdown(System::nanoTime);
-    desk = new LockDesk(elector, countdown);
+    desk = new LockDesk(elector, countdown, LockDesk.ANSWER_WITHIN);
     ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(RegistrarLockProvider::daemon);
     timer.scheduleWithFixedDelay(

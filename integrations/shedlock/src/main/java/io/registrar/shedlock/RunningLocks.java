@@ -1,5 +1,6 @@
 package io.registrar.shedlock;
 
+import io.registrar.Registrar;
 import io.registrar.leader.LeaderElector;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -8,7 +9,9 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * The runs that hold a lock of this process. Each keeps the leader from handing over. Thread-safe.
@@ -16,6 +19,7 @@ import java.util.Set;
 final class RunningLocks {
   private final LeaderElector elector;
   private final Set<Run> runs = new HashSet<>();
+  private Optional<Registrar> term = Optional.empty();
   private boolean closed;
 
   RunningLocks(LeaderElector elector) {
@@ -24,11 +28,11 @@ final class RunningLocks {
 
   /** One run, through all extensions of its lock. */
   final class Run {
-    private final Watch hold;
+    private final Queue<Watch> holds = new ConcurrentLinkedQueue<>();
     private volatile long latestEnd = Long.MAX_VALUE;
 
     private Run(Watch hold) {
-      this.hold = hold;
+      holds.add(hold);
     }
 
     void lastsUntil(long moment) {
@@ -36,11 +40,11 @@ final class RunningLocks {
     }
 
     void end() {
-      hold.close();
       synchronized (RunningLocks.this) {
         runs.remove(this);
         RunningLocks.this.notifyAll();
       }
+      holds.forEach(Watch::close);
     }
   }
 
@@ -49,6 +53,14 @@ final class RunningLocks {
     Optional<Run> run = closed ? Optional.empty() : elector.holdLead().map(Run::new);
     run.ifPresent(runs::add);
     return run;
+  }
+
+  /** A hold ends with its term, so a run that has outlasted one needs another in the next. */
+  synchronized void holdIn(Optional<Registrar> current) {
+    if (!current.equals(term)) {
+      term = current;
+      runs.forEach(run -> elector.holdLead().ifPresent(run.holds::add));
+    }
   }
 
   /** Stops waiting for the runs whose locks have run out by then. */

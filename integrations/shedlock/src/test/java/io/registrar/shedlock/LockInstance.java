@@ -48,7 +48,7 @@ final class LockInstance implements AutoCloseable {
             .options(it -> it.clock(wall))
             .start();
     countdown = new LockCountdown(() -> origin + millis.get() * 1_000_000);
-    desk = new LockDesk(elector, countdown);
+    desk = new LockDesk(elector, countdown, PATIENCE);
   }
 
   Optional<SimpleLock> lock(String name, Duration atMost, Duration atLeast) {

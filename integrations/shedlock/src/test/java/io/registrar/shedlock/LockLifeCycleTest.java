@@ -10,11 +10,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
+import io.registrar.RegistryEdit;
 import io.registrar.leader.LeaderElector;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
+import io.registrar.spi.Floor;
 import io.registrar.watch.Watch;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -111,6 +114,54 @@ class LockLifeCycleTest {
     requests.get(0).get().orElseThrow().unlock();
     assertThat(requests.get(1).get()).isEmpty();
     lock(locks, "held").orElseThrow().unlock();
+  }
+
+  @Test
+  void ofTheRequestsThatWaitForOneLockOnlyOneGoesOn() throws Exception {
+    memory.cutOff();
+    var election = new FirstElection(start(memory));
+    List<FutureTask<Boolean>> requests = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      requests.add(new FutureTask<>(() -> election.admits("a")));
+      Thread thread = new Thread(requests.get(i));
+      thread.start();
+      await().atMost(PATIENCE).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+    }
+    memory.reconnect();
+    assertThat(List.of(requests.get(0).get(), requests.get(1).get()))
+        .containsExactlyInAnyOrder(true, false);
+  }
+
+  @Test
+  void aRunIsWaitedForInALaterTermToo() throws Exception {
+    LeaderElector elector = start(memory);
+    Registrar first = elector.awaitLead(PATIENCE);
+    var runs = new RunningLocks(elector);
+    RunningLocks.Run run = runs.begin().orElseThrow();
+    memory.letLeaseRunOut();
+    memory.open().acquire("another", Floor.NONE, PATIENCE).close();
+    first.apply(RegistryEdit::fencingToken).exceptionally(fenced -> null).join();
+    await().atMost(PATIENCE).until(() -> elector.registrar().filter(it -> it != first).isPresent());
+
+    runs.holdIn(elector.registrar());
+    elector.handOver();
+
+    await().during(Duration.ofSeconds(1)).until(() -> elector.registrar().isPresent());
+    run.end();
+    await().atMost(PATIENCE).until(() -> elector.registrar().isEmpty());
+  }
+
+  @Test
+  void aRequestDoesNotWaitForEverBehindABlockedOperation() throws Exception {
+    LeaderElector elector = start(memory);
+    var goOn = new CompletableFuture<Boolean>();
+    elector.awaitLead(PATIENCE).apply(edit -> goOn.join());
+    var desk = new LockDesk(elector, new LockCountdown(System::nanoTime), ofMillis(100));
+    try {
+      assertThat(desk.lock(named("a", ofDays(1), ZERO))).isEmpty();
+    } finally {
+      goOn.complete(true);
+    }
   }
 
   @Test
