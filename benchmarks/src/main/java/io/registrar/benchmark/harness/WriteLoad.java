@@ -88,7 +88,7 @@ public final class WriteLoad {
         };
     new WriteLoad(paced, next.getAndAdd(millis.length))
         .submit(MOST_OUTSTANDING, () -> started.get() < millis.length);
-    Stalls.in(millis, began, rate).forEach(System.out::println);
+    StallLog.in(millis, began, rate).forEach(System.out::println);
     return millis;
   }
 

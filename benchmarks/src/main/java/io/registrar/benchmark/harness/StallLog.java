@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Finds the stalls in a run at a fixed rate, so that they can be matched with other logs. */
-final class Stalls {
+final class StallLog {
   private static final double LEAST_MILLIS = 15;
 
   /** A run of consecutive slow writes: when the first was due, and the longest wait. */
@@ -17,7 +17,7 @@ final class Stalls {
     }
   }
 
-  private Stalls() {}
+  private StallLog() {}
 
   /**
    * @param millis the latency of each write, in the order in which they were due
