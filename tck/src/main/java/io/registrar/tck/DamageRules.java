@@ -26,7 +26,7 @@ interface DamageRules extends RuleGroup {
       long size = Files.size(file);
       for (long offset : DamagePlaces.in(file, LedRegistry.A_TEXT, random)) {
         int bit = 1 << random.nextInt(8);
-        led.mustBearDamage(
+        led.mustDetectOrSurvive(
             () -> FileDamage.flip(file, offset, bit),
             String.format(
                 Locale.ROOT,
@@ -47,9 +47,9 @@ interface DamageRules extends RuleGroup {
   default void rule_7_1_aLostFileIsNeverServedAsNothing() throws Exception {
     LedRegistry led = LedRegistry.written(underTest(), offeredFiles());
     for (Path file : led.files()) {
-      led.mustBearDamage(
+      led.mustDetectOrSurvive(
           () -> FileDamage.truncate(file, Files.size(file) / 2), "half of " + file + " was lost");
-      led.mustBearDamage(() -> Files.delete(file), file + " was lost");
+      led.mustDetectOrSurvive(() -> Files.delete(file), file + " was lost");
     }
   }
 

@@ -61,7 +61,7 @@ final class EnduringHolder {
     Outcome outcome = commit(held, n);
     OutcomeRules.mustBeInTime("commit", timeout, began);
     tell(n, outcome);
-    look("right after batch " + n + " was told " + outcome);
+    verify("right after batch " + n + " was told " + outcome);
     return outcome;
   }
 
@@ -95,7 +95,7 @@ final class EnduringHolder {
   }
 
   /** Checks the stored state against the reported outcomes; an unreadable storage passes. */
-  private void look(String when) throws StorageException {
+  private void verify(String when) throws StorageException {
     RegistryContents seen;
     try {
       seen = RegistryContents.drain(storage.read(timeout));

@@ -48,7 +48,7 @@ interface FailedWriteRules extends RuleGroup {
     FeedReplay replay = new FeedReplay();
     try (SmallDisk disk = SmallDisk.mount(underTest().directory("disk"), bytes)) {
       StorageTarget target = underTest().targetIn(disk.directory());
-      try (Storage storage = target.openPatiently();
+      try (Storage storage = target.openRetrying();
           ChangeFeed feed = storage.changes(0);
           AutoCloseable follower = replay.collect(feed)) {
         StorageSession session = replay.settle(storage);

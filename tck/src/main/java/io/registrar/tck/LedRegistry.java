@@ -106,7 +106,7 @@ final class LedRegistry {
    * Fails unless the storage refuses the damaged files as the contract requires, or returns all
    * that was written, or returns something else that a registrar then refuses.
    */
-  void mustBearDamage(Harm harm, String what) throws Exception {
+  void mustDetectOrSurvive(Harm harm, String what) throws Exception {
     restore();
     harm.befall();
     if (!isWholeOrRefused(what)) {

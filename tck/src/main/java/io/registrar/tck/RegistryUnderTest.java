@@ -238,7 +238,7 @@ final class RegistryUnderTest {
       try {
         return RegistryContents.drain(snapshot);
       } catch (UnavailableException inTheStream) {
-        retryBudget.bear(inTheStream);
+        retryBudget.retryAfter(inTheStream);
       }
     }
   }

@@ -21,7 +21,7 @@ final class RetryBudget {
 
   private static final long FIRST_PAUSE_NANOS = 50_000;
   private static final long LONGEST_PAUSE_NANOS = 100_000_000;
-  private static final Map<String, LongAdder> BORNE = new ConcurrentHashMap<>();
+  private static final Map<String, LongAdder> RETRIES = new ConcurrentHashMap<>();
 
   private final String call;
   private final Deadline deadline;
@@ -52,27 +52,27 @@ final class RetryBudget {
       try {
         return call.make();
       } catch (UnavailableException e) {
-        retryBudget.bear(e);
+        retryBudget.retryAfter(e);
       }
     }
   }
 
   /** Returns after a pause if the call should be retried; otherwise throws the failure. */
-  <E extends StorageException> void bear(E failure) throws E {
+  <E extends StorageException> void retryAfter(E failure) throws E {
     attempts++;
     if (attempts == ATTEMPTS || deadline.hasPassed()) {
       throw failure;
     }
-    BORNE.computeIfAbsent(call, name -> new LongAdder()).increment();
+    RETRIES.computeIfAbsent(call, name -> new LongAdder()).increment();
     // Back off, to give the storage time to recover.
     LockSupport.parkNanos(pause);
     pause = Math.min(LONGEST_PAUSE_NANOS, 2 * pause);
   }
 
   /** The number of retries so far in this process, by call name. */
-  static Map<String, Long> borne() {
+  static Map<String, Long> retries() {
     Map<String, Long> counts = new TreeMap<>();
-    BORNE.forEach((name, count) -> counts.put(name, count.sum()));
+    RETRIES.forEach((name, count) -> counts.put(name, count.sum()));
     return counts;
   }
 }

@@ -29,7 +29,7 @@ final class RunRecord {
   private final List<RuleResult> results = new ArrayList<>();
   private final Map<String, String> facts = new LinkedHashMap<>();
   private final long began = System.nanoTime();
-  private final Map<String, Long> borneBefore = RetryBudget.borne();
+  private final Map<String, Long> retriesBefore = RetryBudget.retries();
   private @Nullable StorageProvider provider;
 
   synchronized void add(
@@ -42,15 +42,17 @@ final class RunRecord {
   /** Collects the storage's description, once, and the test's findings. */
   synchronized void know(RegistryUnderTest underTest) {
     facts.putAll(underTest.findings());
-    String borne =
-        RetryBudget.borne().entrySet().stream()
+    String retries =
+        RetryBudget.retries().entrySet().stream()
             .map(
-                e -> Map.entry(e.getKey(), e.getValue() - borneBefore.getOrDefault(e.getKey(), 0L)))
+                e ->
+                    Map.entry(
+                        e.getKey(), e.getValue() - retriesBefore.getOrDefault(e.getKey(), 0L)))
             .filter(call -> call.getValue() > 0)
             .map(call -> call.getKey() + " " + call.getValue())
             .collect(Collectors.joining(", "));
-    if (!borne.isEmpty()) {
-      facts.put("calls made again after a failure without effect", borne);
+    if (!retries.isEmpty()) {
+      facts.put("calls made again after a failure without effect", retries);
     }
     Optional<Storage> open = underTest.latest();
     if (provider == null && open.isPresent()) {

@@ -55,13 +55,13 @@ final class SteadySession implements StorageSession {
         floor = Floor.NONE;
         return version;
       } catch (UnavailableException e) {
-        retryBudget.bear(e);
+        retryBudget.retryAfter(e);
       } catch (CommitUnknownException e) {
         if (tookEffect(timeout)) {
           floor = Floor.NONE;
           return version;
         }
-        retryBudget.bear(e);
+        retryBudget.retryAfter(e);
       }
     }
   }

@@ -58,11 +58,11 @@ public record StorageTarget(
 
   /** Opens it for rules that are not about failed commits. */
   SteadyStorage openSteadily() throws StorageException {
-    return new SteadyStorage(openPatiently());
+    return new SteadyStorage(openRetrying());
   }
 
   /** Opens it for rules about failed commits: other calls are retried, but commits are not. */
-  RetryingStorage openPatiently() throws StorageException {
+  RetryingStorage openRetrying() throws StorageException {
     return new RetryingStorage(PatientOpen.of(this), CommitTrail.of(this));
   }
 

@@ -51,7 +51,7 @@ class ConnectionRulesTest {
       assertThat(failures).isNotEmpty().allMatch(RuleBroken.class::isInstance);
       assertThat(failures.get(0).getMessage())
           .containsPattern(
-              "call: .*commit.*\n *state: .+\n *exchange: .+\n *fate: .+\n *meanwhile: .+\n *broke: +rule \\d");
+              "call: .*commit.*\n *state: .+\n *exchange: .+\n *fault: .+\n *meanwhile: .+\n *broke: +rule \\d");
     } finally {
       if (before == null) {
         System.clearProperty(ConnectionRules.SECONDS);

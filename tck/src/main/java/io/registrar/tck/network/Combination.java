@@ -6,27 +6,29 @@ import java.util.List;
 
 /** One item of each of the five lists. */
 record Combination(
-    SpiCall call, Situation situation, Exchange exchange, Fate fate, Meanwhile meanwhile) {
+    SpiCall call, StartState state, Exchange exchange, Fate fault, Interference interference) {
   /** What the model concludes from a registry that has been set back, or fenced by nobody. */
   private static final List<String> SYMPTOMS =
       List.of("2.1", "2.2", "2.3", "3.1", "3.4", "4.1", "4.2");
 
   /** The call without a fault. */
-  static Combination unharmed(SpiCall call, Situation situation) {
-    return new Combination(call, situation, Exchange.NONE, Fate.REQUEST_WAITS, Meanwhile.NOTHING);
+  static Combination withoutFault(SpiCall call, StartState state) {
+    return new Combination(call, state, Exchange.NONE, Fate.REQUEST_WAITS, Interference.NOTHING);
   }
 
   /** Whether it differs from every other combination in what it can show. */
   boolean makesSense() {
     // The end of every trial has a rival and a second try; only a held request tells them apart.
-    boolean ordered = !meanwhile.followsTheCall() || fate.outlastsTheCall();
+    boolean ordered = !interference.followsTheCall() || fault.outlastsTheCall();
     boolean happens =
-        meanwhile != Meanwhile.NOTHING || fate.harm != Fate.Harm.WAITS || fate.cutsOff();
+        interference != Interference.NOTHING
+            || fault.effect != Fate.Effect.WAITS
+            || fault.cutsOff();
     boolean possible =
-        !(call.isOfAnElection() && meanwhile.commits())
-            && !(call == SpiCall.OPEN && meanwhile == Meanwhile.CLOSED)
-            && !(situation == Situation.NEVER_OPENED && meanwhile == Meanwhile.HOLDER_COMMITS)
-            && (!exchange.equals(Exchange.BETWEEN) || fate == Fate.REPLY_LOST_IN_AN_OUTAGE);
+        !(call.isOfAnElection() && interference.commits())
+            && !(call == SpiCall.OPEN && interference == Interference.CLOSED)
+            && !(state == StartState.NEVER_OPENED && interference == Interference.HOLDER_COMMITS)
+            && (!exchange.equals(Exchange.BETWEEN) || fault == Fate.REPLY_LOST_IN_AN_OUTAGE);
     return ordered && happens && possible;
   }
 
@@ -38,10 +40,10 @@ record Combination(
             "\n    ",
             "a network fault (registrar.tck.seed=" + seed + ")",
             "call:      " + call,
-            "state:     " + situation,
+            "state:     " + state,
             "exchange:  " + exchange,
-            "fate:      " + (exchange.equals(Exchange.NONE) ? "none" : fate),
-            "meanwhile: " + meanwhile,
+            "fault:      " + (exchange.equals(Exchange.NONE) ? "none" : fault),
+            "meanwhile: " + interference,
             "broke:     " + cause.getMessage()),
         cause);
   }
@@ -59,7 +61,7 @@ record Combination(
     }
     // So does the harm of a commit's request that lands after its caller was answered.
     boolean late =
-        situation == Situation.UNKNOWN_ON_ITS_WAY || (call.isACommit() && fate.outlastsTheCall());
+        state == StartState.UNKNOWN_ON_ITS_WAY || (call.isACommit() && fault.outlastsTheCall());
     return late && finding.getCause() == null
         ? finding.of("5.3, " + String.join(", ", finding.rules()))
         : why;

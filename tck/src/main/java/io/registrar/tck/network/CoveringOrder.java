@@ -23,16 +23,17 @@ final class CoveringOrder {
           RACES,
           it ->
               List.of(
-                  List.of(it.fate(), it.meanwhile()),
+                  List.of(it.fault(), it.interference()),
                   List.of(it.call(), it.exchange().number()),
-                  List.of(it.call(), it.situation()),
-                  List.of(it.situation(), it.fate()),
-                  List.of(it.situation(), it.meanwhile())),
+                  List.of(it.call(), it.state()),
+                  List.of(it.state(), it.fault()),
+                  List.of(it.state(), it.interference())),
           it ->
               List.of(
-                  List.of(it.exchange().of() - it.exchange().number(), it.fate(), it.meanwhile())),
-          it -> List.of(List.of(it.call(), it.exchange(), it.fate())),
-          it -> List.of(List.of(it.call(), it.exchange().number(), it.meanwhile())),
+                  List.of(
+                      it.exchange().of() - it.exchange().number(), it.fault(), it.interference())),
+          it -> List.of(List.of(it.call(), it.exchange(), it.fault())),
+          it -> List.of(List.of(it.call(), it.exchange().number(), it.interference())),
           List::of);
 
   private CoveringOrder() {}
@@ -57,23 +58,28 @@ final class CoveringOrder {
   }
 
   /**
-   * Taking a rival's write for one's own shows only at one exchange, with one kind of fate and with
-   * that rival, which pairs seldom bring together. Small calls are cheap enough to try them all.
+   * Taking a rival's write for one's own shows only at one exchange, with one kind of fault and
+   * with that rival, which pairs seldom bring together. Small calls are cheap enough to try them
+   * all.
    */
   private static List<Object> race(Combination it) {
-    Fate fate = it.fate();
-    Meanwhile rival =
-        it.call().isOfAnElection() ? Meanwhile.RIVAL_ACQUIRES : Meanwhile.RIVAL_COMMITS;
+    Fate fault = it.fault();
+    Interference rival =
+        it.call().isOfAnElection() ? Interference.RIVAL_ACQUIRES : Interference.RIVAL_COMMITS;
     // A rival ends the session, and so hides what the call does when it carries on.
     boolean alone =
-        it.meanwhile() == Meanwhile.NOTHING && !fate.cutsOff() && !it.call().isOfAnElection();
-    boolean wanted = alone || it.meanwhile() == rival;
-    boolean usual = it.situation() == Situation.USUAL || it.situation().reshapes(it.call());
-    if (!wanted || !usual || it.call().size() != BatchKind.SMALL || fate.hasASecondPart()) {
+        it.interference() == Interference.NOTHING
+            && !fault.cutsOff()
+            && !it.call().isOfAnElection();
+    boolean wanted = alone || it.interference() == rival;
+    boolean usual = it.state() == StartState.USUAL || it.state().changesExchangesOf(it.call());
+    if (!wanted || !usual || it.call().size() != BatchKind.SMALL || fault.hasASecondPart()) {
       return List.of();
     }
     Object kind =
-        fate.cutsOff() ? fate.sequel : List.of(fate.strikes, fate.harm == Fate.Harm.WAITS);
-    return List.of(List.of(it.call(), it.situation(), it.exchange().number(), kind, alone));
+        fault.cutsOff()
+            ? fault.aftermath
+            : List.of(fault.direction, fault.effect == Fate.Effect.WAITS);
+    return List.of(List.of(it.call(), it.state(), it.exchange().number(), kind, alone));
   }
 }

@@ -21,10 +21,10 @@ final class ElectionScript implements TrialScript {
   private static final Candidate LAST = new Candidate("last", "http://127.0.0.1:3");
 
   /** Longer than the usual lease of ten seconds. */
-  private static final Duration LEASE = BRIEF.multipliedBy(13);
+  private static final Duration LEASE = SHORT_TIMEOUT.multipliedBy(13);
 
   /** How long a leader may take to notice that its lease has run out. */
-  private static final Duration NOTICE = BRIEF.dividedBy(4);
+  private static final Duration NOTICE = SHORT_TIMEOUT.dividedBy(4);
 
   private record Term(Candidate candidate, Leadership leadership) {}
 
@@ -32,7 +32,7 @@ final class ElectionScript implements TrialScript {
   private final Combination combination;
   private final Storage far;
   private final Storage near;
-  private final Ambush ambush;
+  private final FaultInjector injector;
   private final List<Term> terms = new CopyOnWriteArrayList<>();
 
   ElectionScript(
@@ -40,12 +40,12 @@ final class ElectionScript implements TrialScript {
       Combination combination,
       Storage far,
       Storage near,
-      Ambush ambush) {
+      FaultInjector injector) {
     this.registry = registry;
     this.combination = combination;
     this.far = far;
     this.near = near;
-    this.ambush = ambush;
+    this.injector = injector;
   }
 
   @Override
@@ -60,8 +60,8 @@ final class ElectionScript implements TrialScript {
 
   @Override
   public Duration timeout() {
-    boolean brief = combination.fate().cutsOff() || combination.call() == SpiCall.CAMPAIGN_IN_VAIN;
-    return brief ? BRIEF : standstill().plus(BRIEF.multipliedBy(4));
+    boolean brief = combination.fault().cutsOff() || combination.call() == SpiCall.CAMPAIGN_IN_VAIN;
+    return brief ? SHORT_TIMEOUT : longestPause().plus(SHORT_TIMEOUT.multipliedBy(4));
   }
 
   @Override
@@ -72,7 +72,7 @@ final class ElectionScript implements TrialScript {
         Deadline end = Deadline.after(Duration.ofSeconds(6));
         Leadership leadership = terms.get(0).leadership();
         boolean ended = false;
-        while (!ended && !ambush.isReached() && !end.hasPassed()) {
+        while (!ended && !injector.isReached() && !end.hasPassed()) {
           ended = leadership.awaitEnd(Duration.ofMillis(20));
         }
         leadership.awaitEnd(NOTICE);
@@ -84,7 +84,7 @@ final class ElectionScript implements TrialScript {
 
   @Override
   public void interfere() {
-    switch (combination.meanwhile()) {
+    switch (combination.interference()) {
       case NOTHING -> {}
       case CLOSED -> registry.close(far);
       case THEN_GOES_ON -> campaign(far, FAR, untilALeaseEnds());
@@ -94,22 +94,22 @@ final class ElectionScript implements TrialScript {
 
   /** A candidate waits for a whole lease only if the fault can make one run out. */
   private Duration untilALeaseEnds() {
-    Fate fate = combination.fate();
-    boolean lasts = fate.cutsOff() || fate.harm == Fate.Harm.WAITS;
+    Fate fault = combination.fault();
+    boolean lasts = fault.cutsOff() || fault.effect == Fate.Effect.WAITS;
     return switch (combination.call()) {
-      case CAMPAIGN_IN_VAIN -> BRIEF;
+      case CAMPAIGN_IN_VAIN -> SHORT_TIMEOUT;
       case RESIGN -> LEASE;
-      default -> lasts ? LEASE : BRIEF;
+      default -> lasts ? LEASE : SHORT_TIMEOUT;
     };
   }
 
   @Override
-  public Duration standstill() {
-    return combination.meanwhile() == Meanwhile.RIVAL_ACQUIRES ? untilALeaseEnds() : NOTICE;
+  public Duration longestPause() {
+    return combination.interference() == Interference.RIVAL_ACQUIRES ? untilALeaseEnds() : NOTICE;
   }
 
   @Override
-  public void judge() throws Exception {
+  public void verify() throws Exception {
     // It wins at once if a late request has ended the lease of one who still leads.
     campaign(near, LAST, NOTICE);
     for (Term term : terms) {
@@ -127,7 +127,7 @@ final class ElectionScript implements TrialScript {
       return;
     }
     try {
-      Optional<Candidate> named = near.election().leader(PATIENT);
+      Optional<Candidate> named = near.election().leader(LONG_TIMEOUT);
       if (!named.equals(Optional.of(term.candidate())) && leads(term, NOTICE)) {
         throw ObservedRegistry.late(
             "8.1, 8.3", term.candidate().id() + " leads, and the leader is told as " + named);

@@ -6,19 +6,19 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * The third list: where in a call a fault strikes. An exchange is what a client sends on one
+ * The third list: where in a call a fault is injected. An exchange is what a client sends on one
  * connection until the engine answers, with that answer; or what the engine sends unasked. A long
  * stream counts as several.
  *
  * @param number counted from 1, over all connections, since the call began
- * @param of how many the call made when nothing struck it
- * @param later for a fate with a second part: at which of the following exchanges; else 0
+ * @param of how many the call made without a fault
+ * @param later for a fault with a second part: at which of the following exchanges; else 0
  */
 record Exchange(int number, int of, int later) {
   /** Is never reached, so that the exchanges are only counted. */
   static final Exchange NONE = new Exchange(0, 0, 0);
 
-  /** While a feed waits, when there may be no exchange to strike. */
+  /** While a feed waits, when there may be no exchange to disturb. */
   static final Exchange BETWEEN = new Exchange(-1, 0, 0);
 
   /** All numbers up to a count; of too many the first, the last two, and others by chance. */

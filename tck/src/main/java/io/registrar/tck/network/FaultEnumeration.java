@@ -3,8 +3,8 @@ package io.registrar.tck.network;
 import io.registrar.internal.Daemons;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.MachineTooBusy;
-import io.registrar.tck.network.FaultTrial.Course;
 import io.registrar.tck.network.FaultTrial.Passed;
+import io.registrar.tck.network.FaultTrial.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class FaultEnumeration {
   private final long seed;
   private final Optional<Duration> time;
   private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("tck-trial"));
-  private final Set<Combination> struck = ConcurrentHashMap.newKeySet();
+  private final Set<Combination> injected = ConcurrentHashMap.newKeySet();
   private final Trials trials;
   private final Lanes lanes;
 
@@ -53,26 +53,26 @@ public final class FaultEnumeration {
    * @throws AssertionError with the first combination that broke a rule
    * @throws MachineTooBusy if the minimum was not reached
    */
-  public String run(Set<SpiCall> calls, Set<Fate> fates) throws Exception {
+  public String run(Set<SpiCall> calls, Set<Fate> faults) throws Exception {
     try {
-      List<Combination> product = product(calls, fates);
+      List<Combination> product = product(calls, faults);
       Optional<Deadline> end = time.map(Deadline::after);
       Minimum minimum = new Minimum(product, new Random(seed));
       reach(minimum);
-      int least = struck.size();
+      int least = injected.size();
       BooleanSupplier lasts = () -> !end.map(Deadline::hasPassed).orElse(false);
       if (lasts.getAsBoolean()) {
         lanes.run(CoveringOrder.of(product, new Random(seed)), lasts, it -> tryBeyond(minimum, it));
         reach(minimum);
       }
-      if (struck.isEmpty() && !calls.stream().allMatch(SpiCall::mayBeMute)) {
+      if (injected.isEmpty() && !calls.stream().allMatch(SpiCall::mayBeLocal)) {
         throw new AssertionError(
             "no call went through the proxy; the detour of withConnection must lead to its address");
       }
       return String.format(
           Locale.ROOT,
           "%,d of %,d combinations (at least %,d)",
-          struck.size(),
+          injected.size(),
           product.size(),
           least);
     } finally {
@@ -80,8 +80,8 @@ public final class FaultEnumeration {
     }
   }
 
-  private List<Combination> product(Set<SpiCall> calls, Set<Fate> fates) throws Exception {
-    Survey survey = new Survey(trials, fates, seed, time.isEmpty() ? Survey.ALL : Survey.SAMPLE);
+  private List<Combination> product(Set<SpiCall> calls, Set<Fate> faults) throws Exception {
+    Survey survey = new Survey(trials, faults, seed, time.isEmpty() ? Survey.ALL : Survey.SAMPLE);
     List<Callable<List<Combination>>> parts = new ArrayList<>();
     for (SpiCall call : calls) {
       survey.counted(call).forEach(state -> parts.add(() -> survey.combinations(call, state)));
@@ -99,8 +99,8 @@ public final class FaultEnumeration {
       throw new MachineTooBusy(
           String.format(
               Locale.ROOT,
-              "%,d trials struck their exchange, and %,d of the minimum did not in %d rounds, such as %s; repeat the test",
-              struck.size(),
+              "%,d trials reached their exchange, and %,d of the minimum did not in %d rounds, such as %s; repeat the test",
+              injected.size(),
               missing.size(),
               ROUNDS,
               missing.get(0)));
@@ -108,15 +108,15 @@ public final class FaultEnumeration {
   }
 
   private void tryBeyond(Minimum minimum, Combination it) {
-    for (int attempt = 0; attempt < 2 && !struck.contains(it); attempt++) {
+    for (int attempt = 0; attempt < 2 && !injected.contains(it); attempt++) {
       minimum.note(it, attempt(it));
     }
   }
 
   private Passed attempt(Combination it) {
     Passed passed = trials.attempt(it);
-    if (passed.course() == Course.STRUCK) {
-      struck.add(it);
+    if (passed.result() == Result.INJECTED) {
+      injected.add(it);
     }
     return passed;
   }

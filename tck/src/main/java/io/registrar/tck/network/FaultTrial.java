@@ -11,17 +11,17 @@ import java.util.concurrent.ExecutorService;
 
 /**
  * Runs one combination on a fresh registry: the call stands at its exchange while the rest of the
- * world moves, the fate takes its course, the network heals, what was held lands, and the script
- * judges.
+ * world moves, the fault takes effect, the network heals, what was held lands, and the script
+ * verifies the outcome.
  */
 final class FaultTrial {
   /** For how long a waiting feed gets no commit. */
-  private static final Duration QUIET = TrialScript.BRIEF.dividedBy(8);
+  private static final Duration QUIET = TrialScript.SHORT_TIMEOUT.dividedBy(8);
 
   /** How a trial went that broke no rule. */
-  enum Course {
+  enum Result {
     /** As its combination says. */
-    STRUCK,
+    INJECTED,
     /** The call ended before the exchange, as it may on any run. */
     MISSED,
     /** The storage did not get into the state. */
@@ -32,13 +32,13 @@ final class FaultTrial {
     EXCUSED
   }
 
-  /** A course, and how many exchanges the call made. */
-  record Passed(Course course, int exchanges) {}
+  /** A result, and how many exchanges the call made. */
+  record Passed(Result result, int exchanges) {}
 
   private final Combination combination;
   private final Stage stage;
-  private final AmbushProxy proxy;
-  private final Ambush ambush;
+  private final FaultProxy proxy;
+  private final FaultInjector injector;
   private final ExecutorService threads;
   private final TrialScript script;
 
@@ -46,11 +46,11 @@ final class FaultTrial {
     this.combination = combination;
     this.stage = stage;
     this.proxy = stage.proxy;
-    this.ambush = proxy.ambush;
+    this.injector = proxy.injector;
     this.threads = threads;
     this.script =
         combination.call().isOfAnElection()
-            ? new ElectionScript(stage.registry, combination, stage.far(), stage.near(), ambush)
+            ? new ElectionScript(stage.registry, combination, stage.far(), stage.near(), injector)
             : new RecordScript(stage, combination);
   }
 
@@ -65,7 +65,7 @@ final class FaultTrial {
   /** A storage rightly reports damage when it meets the result of an earlier, untrue answer. */
   private Finding causeOfDamage(Finding damage) {
     try {
-      stage.registry.mustBeExplained(stage.near(), TrialScript.PATIENT);
+      stage.registry.mustBeExplained(stage.near(), TrialScript.LONG_TIMEOUT);
       return damage;
     } catch (Finding earlier) {
       if (earlier.getCause() != null) { // the registry cannot be read either
@@ -81,77 +81,78 @@ final class FaultTrial {
     if (!script.prepare()) {
       // What it was told in the place of "unknown" may have been untrue.
       stage.land();
-      start(script::judge).mustEnd("a call after the fault");
-      return new Passed(Course.UNPREPARED, 0);
+      start(script::verify).mustEnd("a call after the fault");
+      return new Passed(Result.UNPREPARED, 0);
     }
     MachineLoad load = MachineLoad.watch();
     Deadline early = Deadline.after(script.timeout().dividedBy(2));
     Part call = beginTheCall();
     // A call that ends so soon has not missed its exchange for want of time.
-    boolean brisk = !early.hasPassed();
-    boolean follows = combination.meanwhile().followsTheCall();
-    Part other = ambush.struck.isDone() && !follows ? start(script::interfere) : Part.NONE;
+    boolean endedEarly = !early.hasPassed();
+    boolean follows = combination.interference().followsTheCall();
+    Part other = injector.injected.isDone() && !follows ? start(script::interfere) : Part.NONE;
     // An outage begins at once; otherwise the client learns of its fault only afterwards.
-    boolean outage = combination.fate().sequel == Fate.Sequel.OUTAGE;
-    boolean inOrder = outage || other.endsWithin(script.standstill());
-    ambush.resumed.complete(true);
+    boolean outage = combination.fault().aftermath == Fate.Aftermath.OUTAGE;
+    boolean inOrder = outage || other.endsWithin(script.longestPause());
+    injector.resumed.complete(true);
     if (!combination.exchange().equals(Exchange.BETWEEN)) {
       // A call that waits for the network beyond this is late, and its own timing says so.
-      call.endsWithin(script.timeout().plus(ObservedRegistry.GRACE).plus(TrialScript.BRIEF));
+      call.endsWithin(
+          script.timeout().plus(ObservedRegistry.GRACE).plus(TrialScript.SHORT_TIMEOUT));
     }
-    other.endsWithin(outage ? script.standstill() : Duration.ZERO);
+    other.endsWithin(outage ? script.longestPause() : Duration.ZERO);
     proxy.heal();
     if (!call.endsWithin(Duration.ZERO)) {
-      ambush.released.complete(true);
+      injector.released.complete(true);
     }
     call.mustEnd("the call");
-    int exchanges = ambush.count();
-    boolean struck = ambush.disarm();
-    if (struck && follows) {
+    int exchanges = injector.count();
+    boolean injected = injector.disarm();
+    if (injected && follows) {
       other = start(script::interfere);
       // It may wait for a lock that the held request's connection has.
       inOrder =
           other.endsWithin(
-              TrialScript.BRIEF.multipliedBy(combination.call().isOfAnElection() ? 14 : 3));
+              TrialScript.SHORT_TIMEOUT.multipliedBy(combination.call().isOfAnElection() ? 14 : 3));
     }
     stage.land();
     other.mustEnd("what happened meanwhile");
     // Some wait for the call by design: a close, a campaign in vain, an open that needs a lock.
     boolean waits =
-        combination.meanwhile() == Meanwhile.CLOSED
+        combination.interference() == Interference.CLOSED
             || combination.call().isOfAnElection()
-            || combination.situation() == Situation.NEVER_OPENED;
+            || combination.state() == StartState.NEVER_OPENED;
     boolean counted =
         combination.exchange().equals(Exchange.NONE)
-            && (exchanges > 0 || combination.call().mayBeMute());
-    boolean cut = combination.situation() == Situation.CONNECTIONS_CUT;
-    boolean asPlanned = struck ? inOrder || waits : brisk || counted || cut;
+            && (exchanges > 0 || combination.call().mayBeLocal());
+    boolean cut = combination.state() == StartState.CONNECTIONS_CUT;
+    boolean asPlanned = injected ? inOrder || waits : endedEarly || counted || cut;
     boolean starved = !asPlanned && load.starvation().isPresent();
-    start(script::judge).mustEnd("a call after the fault");
-    Course course = struck && proxy.hasDoneItsPart() ? Course.STRUCK : Course.MISSED;
-    return new Passed(starved ? Course.STARVED : course, exchanges);
+    start(script::verify).mustEnd("a call after the fault");
+    Result result = injected && proxy.hasDoneItsPart() ? Result.INJECTED : Result.MISSED;
+    return new Passed(starved ? Result.STARVED : result, exchanges);
   }
 
   /** Returns when the call stands at its fault, or has ended. */
   private Part beginTheCall() throws Exception {
-    boolean cut = combination.situation() == Situation.CONNECTIONS_CUT;
+    boolean cut = combination.state() == StartState.CONNECTIONS_CUT;
     if (cut) {
       proxy.cutAll();
     }
-    ambush.arm();
+    injector.arm();
     Part call =
         start(
             () -> {
               script.call();
               // The first may only have found out that its connection is gone.
-              if (cut && ambush.count() == 0) {
+              if (cut && injector.count() == 0) {
                 script.call();
               }
             });
-    Part stands = new Part(CompletableFuture.anyOf(call.end(), ambush.struck));
-    if (combination.situation() == Situation.WAITING) {
+    Part stands = new Part(CompletableFuture.anyOf(call.end(), injector.injected));
+    if (combination.state() == StartState.WAITING) {
       if (!stands.endsWithin(QUIET) && combination.exchange().equals(Exchange.BETWEEN)) {
-        proxy.strikeBetweenExchanges();
+        proxy.injectBetweenExchanges();
       }
       start(script::endTheWait).mustEnd("a commit beside a waiting feed");
     }

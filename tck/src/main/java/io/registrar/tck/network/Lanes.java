@@ -24,8 +24,8 @@ record Lanes(ExecutorService threads, Trials trials) {
     Queue<Combination> quick = new ConcurrentLinkedQueue<>();
     Queue<Combination> alone = new ConcurrentLinkedQueue<>();
     for (Combination it : order) {
-      boolean waits = it.fate().cutsOff() || it.situation().followsAnUnknownOutcome();
-      (it.meanwhile() == Meanwhile.FORGETS ? alone : waits ? waiting : quick).add(it);
+      boolean waits = it.fault().cutsOff() || it.state().followsAnUnknownOutcome();
+      (it.interference() == Interference.FORGETS ? alone : waits ? waiting : quick).add(it);
     }
     List<Callable<Boolean>> lanes = new ArrayList<>();
     for (int lane = 0; lane < LANES; lane++) {

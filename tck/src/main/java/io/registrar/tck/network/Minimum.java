@@ -1,8 +1,8 @@
 package io.registrar.tck.network;
 
 import io.registrar.tck.history.BatchKind;
-import io.registrar.tck.network.FaultTrial.Course;
 import io.registrar.tck.network.FaultTrial.Passed;
+import io.registrar.tck.network.FaultTrial.Result;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,8 +14,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * What a test must have struck to count, however long that takes: every call, state, fate and thing
- * that happens meanwhile, and the races that show at one exchange only. Thread-safe.
+ * What a test must have struck to count, however long that takes: every call, state, fault and
+ * thing that happens meanwhile, and the races that show at one exchange only. Thread-safe.
  */
 final class Minimum {
   /** After so many misses on a calm machine, the call has no such exchange. */
@@ -44,7 +44,7 @@ final class Minimum {
       product.sort(
           Comparator.<Combination, Boolean>comparing(missed::contains)
               .thenComparing(it -> it.exchange().number())
-              .thenComparing(it -> it.fate().cutsOff()));
+              .thenComparing(it -> it.fault().cutsOff()));
     }
     Set<Object> covered = new HashSet<>(met);
     List<Combination> chosen = new ArrayList<>();
@@ -56,7 +56,7 @@ final class Minimum {
     for (int gain = MOST_GOALS - 1; gain > 0; gain--) {
       for (Combination it : product) {
         long news = goals(it).stream().filter(goal -> !covered.contains(goal)).count();
-        if (news >= gain && (gain == 1 || !isDearAgain(it, covered))) {
+        if (news >= gain && (gain == 1 || !repeatsASlowItem(it, covered))) {
           choose(it, chosen, covered);
         }
       }
@@ -65,22 +65,22 @@ final class Minimum {
   }
 
   synchronized void note(Combination it, Passed passed) {
-    if (passed.course() == Course.EXCUSED) {
+    if (passed.result() == Result.EXCUSED) {
       suspect.add(it);
       return;
     }
     suspect.remove(it);
-    if (passed.course() == Course.STRUCK) {
+    if (passed.result() == Result.INJECTED) {
       met.addAll(goals(it));
       return;
     }
-    if (passed.course() == Course.MISSED && it.situation() == Situation.CONNECTIONS_CUT) {
+    if (passed.result() == Result.MISSED && it.state() == StartState.CONNECTIONS_CUT) {
       // That state is a fault by itself, and a call may spend all its time on connecting again.
-      met.add(it.situation());
+      met.add(it.state());
     }
     // Its goals go to another combination if there is one, and to one that is hard to miss.
     missed.add(it);
-    if (passed.course() != Course.STARVED) {
+    if (passed.result() != Result.STARVED) {
       // What background traffic added to the count of a call's exchanges does not come again.
       Object place = passed.exchanges() == 0 ? state(it) : place(it);
       if (misses.merge(place, 1, Integer::sum) == MISSES) {
@@ -96,52 +96,57 @@ final class Minimum {
 
   private static List<Object> goals(Combination it) {
     return isARace(it)
-        ? List.of(it.call(), it.situation(), it.fate(), it.meanwhile(), it)
-        : List.of(it.call(), it.situation(), it.fate(), it.meanwhile());
+        ? List.of(it.call(), it.state(), it.fault(), it.interference(), it)
+        : List.of(it.call(), it.state(), it.fault(), it.interference());
   }
 
   /** These take seconds, or have the engine to themselves. */
-  private static boolean isDearAgain(Combination it, Set<Object> covered) {
-    return (it.situation() != Situation.USUAL && covered.contains(it.situation()))
-        || (it.meanwhile() == Meanwhile.FORGETS && covered.contains(it.meanwhile()));
+  private static boolean repeatsASlowItem(Combination it, Set<Object> covered) {
+    return (it.state() != StartState.USUAL && covered.contains(it.state()))
+        || (it.interference() == Interference.FORGETS && covered.contains(it.interference()));
   }
 
   /** Each exchange of a call with what is most likely to harm it. */
   private static boolean isARace(Combination it) {
     SpiCall call = it.call();
-    Fate fate = it.fate();
-    Meanwhile meanwhile = it.meanwhile();
-    boolean stands = fate == Fate.REQUEST_WAITS;
-    if (it.situation() == Situation.WAITING) {
-      boolean cut = fate == Fate.REPLY_LOST || it.exchange().equals(Exchange.BETWEEN);
-      return cut && meanwhile == Meanwhile.HOLDER_COMMITS;
-    } else if (it.situation() == Situation.NEVER_OPENED) {
-      return stands && meanwhile == Meanwhile.RIVAL_COMMITS;
+    Fate fault = it.fault();
+    Interference interference = it.interference();
+    boolean stands = fault == Fate.REQUEST_WAITS;
+    if (it.state() == StartState.WAITING) {
+      boolean cut = fault == Fate.REPLY_LOST || it.exchange().equals(Exchange.BETWEEN);
+      return cut && interference == Interference.HOLDER_COMMITS;
+    } else if (it.state() == StartState.NEVER_OPENED) {
+      return stands && interference == Interference.RIVAL_COMMITS;
     } else if (call == SpiCall.SESSION_CLOSE) {
-      return it.situation().reshapes(call) && stands && meanwhile == Meanwhile.RIVAL_ACQUIRES;
-    } else if (it.situation() != Situation.USUAL) {
+      return it.state().changesExchangesOf(call)
+          && stands
+          && interference == Interference.RIVAL_ACQUIRES;
+    } else if (it.state() != StartState.USUAL) {
       return false;
     } else if (call == SpiCall.CAMPAIGN) {
-      return stands && meanwhile == Meanwhile.RIVAL_ACQUIRES;
-    } else if (call == SpiCall.COMMIT && meanwhile == Meanwhile.FORGETS) {
-      return fate == Fate.REPLY_LOST;
+      return stands && interference == Interference.RIVAL_ACQUIRES;
+    } else if (call == SpiCall.COMMIT && interference == Interference.FORGETS) {
+      return fault == Fate.REPLY_LOST;
     } else if (call == SpiCall.COMMIT || call == SpiCall.ACQUIRE) {
-      return (meanwhile == Meanwhile.RIVAL_COMMITS
-              && (stands || fate == Fate.REQUEST_LOST || fate == Fate.REPLY_LOST))
-          || (meanwhile == Meanwhile.NOTHING
-              && (fate.sequel == Fate.Sequel.ERROR || fate == Fate.REQUEST_LATE));
+      return (interference == Interference.RIVAL_COMMITS
+              && (stands || fault == Fate.REQUEST_LOST || fault == Fate.REPLY_LOST))
+          || (interference == Interference.NOTHING
+              && (fault.aftermath == Fate.Aftermath.ERROR || fault == Fate.REQUEST_LATE));
     }
     boolean pages = call.size() == BatchKind.MANY_KEYS && !call.isACommit();
-    return pages && stands && meanwhile == Meanwhile.FORGETS && it.exchange().number() > 1;
+    return pages && stands && interference == Interference.FORGETS && it.exchange().number() > 1;
   }
 
   private static Object state(Combination it) {
-    return List.of(it.call(), it.situation());
+    return List.of(it.call(), it.state());
   }
 
   private static Object place(Combination it) {
-    Fate fate = it.fate();
+    Fate fault = it.fault();
     return List.of(
-        state(it), it.exchange().number(), fate.strikes, fate.sequel == Fate.Sequel.ERROR);
+        state(it),
+        it.exchange().number(),
+        fault.direction,
+        fault.aftermath == Fate.Aftermath.ERROR);
   }
 }

@@ -14,7 +14,7 @@ record Part(CompletableFuture<?> end) {
   static final Part NONE = new Part(CompletableFuture.completedFuture(true));
 
   /** After this, a call that has not ended never will. */
-  private static final Duration FOR_EVER = TrialScript.PATIENT.multipliedBy(4);
+  private static final Duration FOR_EVER = TrialScript.LONG_TIMEOUT.multipliedBy(4);
 
   private static final int SLICES = 80;
 

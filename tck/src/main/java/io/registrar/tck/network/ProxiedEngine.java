@@ -23,7 +23,7 @@ public record ProxiedEngine(
 
   /** Whether the backend has the hooks that the combination needs. */
   boolean allows(Combination it) {
-    return (it.fate().sequel != Fate.Sequel.ERROR || errors.isPresent())
-        && (it.meanwhile() != Meanwhile.FORGETS || forgetting.isPresent());
+    return (it.fault().aftermath != Fate.Aftermath.ERROR || errors.isPresent())
+        && (it.interference() != Interference.FORGETS || forgetting.isPresent());
   }
 }

@@ -44,7 +44,7 @@ final class RecordScript implements TrialScript {
 
   @Override
   public boolean prepare() {
-    if (combination.situation() == Situation.NEVER_OPENED) {
+    if (combination.state() == StartState.NEVER_OPENED) {
       return true;
     }
     stage.near();
@@ -55,15 +55,15 @@ final class RecordScript implements TrialScript {
       return true;
     }
     writers.commitNear(call.isOfAFeed() || call.isACommit() ? BatchKind.SMALL : call.size());
-    if (combination.situation().followsAnUnknownOutcome()) {
+    if (combination.state().followsAnUnknownOutcome()) {
       ObservedSession inDoubt = writers.lead(stage.far(), Floor.NONE);
-      inDoubt.commit(BatchKind.SMALL, PATIENT);
+      inDoubt.commit(BatchKind.SMALL, LONG_TIMEOUT);
       if (!stage.leaveInDoubt(inDoubt)) {
         return false;
       }
       // Shows the outcome, and lets the storage connect again.
       ObservedRegistry.patiently(
-          "7.3", "a read", PATIENT, () -> registry.read(stage.far(), PATIENT));
+          "7.3", "a read", LONG_TIMEOUT, () -> registry.read(stage.far(), LONG_TIMEOUT));
       if (call == SpiCall.SESSION_CLOSE) {
         own = inDoubt;
       }
@@ -84,36 +84,38 @@ final class RecordScript implements TrialScript {
       ObservedSession session = writers.lead(stage.far(), Floor.NONE);
       own = session;
       // Leaves behind what a backend remembers of its last commit.
-      session.commit(BatchKind.SMALL, PATIENT);
+      session.commit(BatchKind.SMALL, LONG_TIMEOUT);
       if (call == SpiCall.CONFIRM_FENCED) {
         writers.leadNear();
-      } else if (call.isACommit() && combination.meanwhile() != Meanwhile.MANY_COMMITS) {
+      } else if (call.isACommit() && combination.interference() != Interference.MANY_COMMITS) {
         prepareBystander(stage.near());
       }
     } else if (call != SpiCall.OPEN) {
       // Leaves behind what a backend may cache, and makes it stale.
-      registry.read(stage.far(), PATIENT);
+      registry.read(stage.far(), LONG_TIMEOUT);
       writers.commitNear(BatchKind.SMALL);
     }
   }
 
-  /** What a struck commit leaves for feeds may be wrong, although its records are right. */
+  /** What a disturbed commit leaves for feeds may be wrong, although its records are right. */
   private void prepareBystander(Storage near) {
     if (near.capabilities().contains(Capability.CHANGES)) {
-      bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.EACH_COMMIT, near, PATIENT);
+      bystander =
+          new ObservedFeed(registry, near, ObservedFeed.Kind.EACH_COMMIT, near, LONG_TIMEOUT);
     } else if (near instanceof MergedChanges) {
-      bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.MERGED, near, PATIENT);
+      bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.MERGED, near, LONG_TIMEOUT);
     }
   }
 
   private void prepareFeed() {
     boolean merged = call.compareTo(SpiCall.MERGED_LIVE) >= 0;
     ObservedFeed.Kind kind = merged ? ObservedFeed.Kind.MERGED : ObservedFeed.Kind.EACH_COMMIT;
-    ObservedFeed follower = new ObservedFeed(registry, stage.far(), kind, stage.near(), PATIENT);
+    ObservedFeed follower =
+        new ObservedFeed(registry, stage.far(), kind, stage.near(), LONG_TIMEOUT);
     feed = follower;
     writers.commitNear(call.size());
     if (call.isALiveFeed()) {
-      follower.mustReach(writers.committed(), call.size(), PATIENT);
+      follower.mustReach(writers.committed(), call.size(), LONG_TIMEOUT);
       awaited = writers.committed() + 1;
     } else {
       writers.commitNear(BatchKind.SMALL);
@@ -124,13 +126,15 @@ final class RecordScript implements TrialScript {
   @Override
   public Duration timeout() {
     // Long enough to connect again and resolve a lost reply, where that is possible.
-    return combination.fate().cutsOff() ? BRIEF : BRIEF.multipliedBy(feed == null ? 6 : 2);
+    return combination.fault().cutsOff()
+        ? SHORT_TIMEOUT
+        : SHORT_TIMEOUT.multipliedBy(feed == null ? 6 : 2);
   }
 
   @Override
   public void call() {
     ObservedFeed follower = feed;
-    if (follower != null && combination.situation() == Situation.WAITING) {
+    if (follower != null && combination.state() == StartState.WAITING) {
       follower.follow(awaited, timeout());
     } else {
       call(timeout());
@@ -169,7 +173,7 @@ final class RecordScript implements TrialScript {
 
   @Override
   public void interfere() throws Exception {
-    switch (combination.meanwhile()) {
+    switch (combination.interference()) {
       case NOTHING -> {}
       case HOLDER_COMMITS -> writers.commitAsHolder();
       case RIVAL_ACQUIRES, THEN_RIVAL_ACQUIRES -> writers.leadNear();
@@ -195,38 +199,39 @@ final class RecordScript implements TrialScript {
       case THEN_GOES_ON -> {
         ObservedSession session = own;
         if (session != null && session.hasEnded()) {
-          writers.tryToLeadFar(Floor.NONE, BRIEF);
+          writers.tryToLeadFar(Floor.NONE, SHORT_TIMEOUT);
         } else {
-          call(BRIEF);
+          call(SHORT_TIMEOUT);
         }
       }
     }
   }
 
   @Override
-  public Duration standstill() {
-    Meanwhile meanwhile = combination.meanwhile();
-    if (meanwhile == Meanwhile.CLOSED) {
+  public Duration longestPause() {
+    Interference interference = combination.interference();
+    if (interference == Interference.CLOSED) {
       // It may wait for the call.
-      return BRIEF.dividedBy(20);
+      return SHORT_TIMEOUT.dividedBy(20);
     }
     // A holder that stands in a commit must not block an acquire (3.4); other calls may.
-    boolean suspended = call.isACommit() && combination.fate().harm == Fate.Harm.WAITS;
-    boolean slow = meanwhile == Meanwhile.FORGETS || call == SpiCall.OPEN;
-    return BRIEF.multipliedBy(suspended && meanwhile.acquiresDuringTheCall() ? 25 : slow ? 4 : 2);
+    boolean suspended = call.isACommit() && combination.fault().effect == Fate.Effect.WAITS;
+    boolean slow = interference == Interference.FORGETS || call == SpiCall.OPEN;
+    return SHORT_TIMEOUT.multipliedBy(
+        suspended && interference.acquiresDuringTheCall() ? 25 : slow ? 4 : 2);
   }
 
   @Override
-  public void judge() {
+  public void verify() {
     Storage far = stage.far();
     ObservedFeed follower = registry.isClosed(far) ? null : feed;
-    if (follower != null && combination.situation() == Situation.WAITING) {
+    if (follower != null && combination.state() == StartState.WAITING) {
       mustWakeUp(follower);
     }
     writers.tryAll(combination.exchange().number());
     if (call == SpiCall.OPEN) {
-      // What a struck open has left half made may still be good enough to read.
-      writers.lead(far, Floor.NONE).commit(BatchKind.SMALL, PATIENT);
+      // What a disturbed open has left half made may still be good enough to read.
+      writers.lead(far, Floor.NONE).commit(BatchKind.SMALL, LONG_TIMEOUT);
     }
     writers.leadNear();
     writers.commitNear(BatchKind.SMALL);
@@ -235,11 +240,11 @@ final class RecordScript implements TrialScript {
     if (!registry.isClosed(far)) {
       // A reply that was left on a connection would be taken for one of these.
       if (far instanceof HeadLookup) {
-        registry.readHead(far, BRIEF);
+        registry.readHead(far, SHORT_TIMEOUT);
       }
-      registry.read(far, BRIEF);
+      registry.read(far, SHORT_TIMEOUT);
     }
-    registry.mustBeExplained(stage.near(), PATIENT);
+    registry.mustBeExplained(stage.near(), LONG_TIMEOUT);
   }
 
   /** Comes before the next commit, which would wake a feed that has slept through the last. */
@@ -250,8 +255,8 @@ final class RecordScript implements TrialScript {
       if (TooLate.explains(failure)) {
         // Load may excuse silence, but not the gap that another commit shows if a change was lost.
         writers.commitNear(BatchKind.SMALL);
-        follower.follow(writers.committed(), PATIENT);
-        registry.mustBeExplained(stage.near(), PATIENT);
+        follower.follow(writers.committed(), LONG_TIMEOUT);
+        registry.mustBeExplained(stage.near(), LONG_TIMEOUT);
       }
       throw failure;
     }
@@ -259,7 +264,7 @@ final class RecordScript implements TrialScript {
 
   private void mustKeepUp(@Nullable ObservedFeed follower) {
     if (follower != null) {
-      follower.mustReach(writers.committed(), call.size(), PATIENT);
+      follower.mustReach(writers.committed(), call.size(), LONG_TIMEOUT);
     }
   }
 }

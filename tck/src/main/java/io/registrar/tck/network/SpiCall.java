@@ -59,7 +59,7 @@ public enum SpiCall {
   }
 
   /** Whether a correct storage may make it without its engine. */
-  boolean mayBeMute() {
+  boolean mayBeLocal() {
     return this == OPEN || this == SESSION_CLOSE || this == RENEWAL;
   }
 

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Stage implements AutoCloseable {
   final ObservedRegistry registry = new ObservedRegistry();
-  final AmbushProxy proxy;
+  final FaultProxy proxy;
 
   private final ProxiedEngine engine;
   private final StorageTarget target;
 
   /** Stands before the other, and makes a commit's outcome unknown before the call. */
-  private final @Nullable AmbushProxy prelude;
+  private final @Nullable FaultProxy doubtProxy;
 
   private final Deque<Storage> opened = new ConcurrentLinkedDeque<>();
   private final AtomicReference<@Nullable Storage> near = new AtomicReference<>();
@@ -46,13 +46,14 @@ final class Stage implements AutoCloseable {
     this.engine = engine;
     this.target = target;
     proxy =
-        new AmbushProxy(engine.address(), new Ambush(it.exchange(), it.fate()), engine.errors());
-    boolean arrives = it.situation() == Situation.UNKNOWN_ARRIVED;
-    Fate fate = arrives ? Fate.REPLY_LOST_IN_AN_OUTAGE : Fate.LATE_IN_AN_OUTAGE;
-    Ambush doubt = new Ambush(new Exchange(decisive, decisive, 0), fate);
-    prelude =
-        it.situation().followsAnUnknownOutcome()
-            ? new AmbushProxy(proxy.address(), doubt, engine.errors())
+        new FaultProxy(
+            engine.address(), new FaultInjector(it.exchange(), it.fault()), engine.errors());
+    boolean arrives = it.state() == StartState.UNKNOWN_ARRIVED;
+    Fate fault = arrives ? Fate.REPLY_LOST_IN_AN_OUTAGE : Fate.LATE_IN_AN_OUTAGE;
+    FaultInjector doubt = new FaultInjector(new Exchange(decisive, decisive, 0), fault);
+    doubtProxy =
+        it.state().followsAnUnknownOutcome()
+            ? new FaultProxy(proxy.address(), doubt, engine.errors())
             : null;
   }
 
@@ -82,21 +83,21 @@ final class Stage implements AutoCloseable {
 
   /** Has a session of the far storage commit into an outage; answers whether that has ended it. */
   boolean leaveInDoubt(ObservedSession session) {
-    if (prelude != null) {
-      prelude.ambush.resumed.complete(true);
-      prelude.ambush.arm();
-      session.commit(BatchKind.SMALL, TrialScript.BRIEF);
-      prelude.ambush.disarm();
-      prelude.heal();
+    if (doubtProxy != null) {
+      doubtProxy.injector.resumed.complete(true);
+      doubtProxy.injector.arm();
+      session.commit(BatchKind.SMALL, TrialScript.SHORT_TIMEOUT);
+      doubtProxy.injector.disarm();
+      doubtProxy.heal();
     }
     return session.hasEnded();
   }
 
   /** Lets the held requests arrive. */
   void land() {
-    for (AmbushProxy each : new AmbushProxy[] {proxy, prelude}) {
-      if (each != null && each.ambush.struck.isDone()) {
-        AmbushedLink.land(each.ambush);
+    for (FaultProxy each : new FaultProxy[] {proxy, doubtProxy}) {
+      if (each != null && each.injector.injected.isDone()) {
+        FaultyLink.land(each.injector);
       }
     }
   }
@@ -108,17 +109,17 @@ final class Stage implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (proxy;
-        AmbushProxy first = prelude) {
-      proxy.giveWay();
+        FaultProxy first = doubtProxy) {
+      proxy.releaseAll();
       if (first != null) {
-        first.giveWay();
+        first.releaseAll();
       }
       opened.forEach(Storage::close);
     }
   }
 
   private StorageTarget detoured() {
-    return engine.detour().through(target, (prelude == null ? proxy : prelude).address());
+    return engine.detour().through(target, (doubtProxy == null ? proxy : doubtProxy).address());
   }
 
   private Storage once(AtomicReference<@Nullable Storage> slot, StorageTarget way) {

@@ -6,10 +6,10 @@ import java.time.Duration;
 /** What the clients do in a {@link FaultTrial}; the network is the trial's business. */
 interface TrialScript {
   /** The timeout of a call on a healthy connection. */
-  Duration PATIENT = Deadline.scaled(Duration.ofSeconds(20));
+  Duration LONG_TIMEOUT = Deadline.scaled(Duration.ofSeconds(20));
 
   /** The timeout of a call that is expected to run out of time, or may. */
-  Duration BRIEF = Deadline.scaled(Duration.ofSeconds(1));
+  Duration SHORT_TIMEOUT = Deadline.scaled(Duration.ofSeconds(1));
 
   /** Brings the registry into the state that the call needs; false if that did not come about. */
   boolean prepare() throws Exception;
@@ -17,7 +17,7 @@ interface TrialScript {
   /** The timeout that the call is given. */
   Duration timeout();
 
-  /** Makes the call that is to be struck. */
+  /** Makes the call into which the fault is injected. */
   void call() throws Exception;
 
   /** Brings about what a waiting call waits for. */
@@ -27,8 +27,8 @@ interface TrialScript {
   void interfere() throws Exception;
 
   /** How long the call stands at its fault at most, while {@link #interfere} has not ended. */
-  Duration standstill();
+  Duration longestPause();
 
   /** Lets everybody go on, now that the network is whole, and fails if a rule was broken. */
-  void judge() throws Exception;
+  void verify() throws Exception;
 }

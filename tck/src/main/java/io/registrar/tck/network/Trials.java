@@ -2,8 +2,8 @@ package io.registrar.tck.network;
 
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.internal.MachineLoad;
-import io.registrar.tck.network.FaultTrial.Course;
 import io.registrar.tck.network.FaultTrial.Passed;
+import io.registrar.tck.network.FaultTrial.Result;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,11 +31,11 @@ final class Trials {
 
   Passed attempt(Combination it) {
     MachineLoad load = MachineLoad.watch();
-    Passed passed = it.situation().followsAnUnknownOutcome() ? afterADoubt(it) : attempt(it, 0);
+    Passed passed = it.state().followsAnUnknownOutcome() ? afterADoubt(it) : attempt(it, 0);
 
-    return passed.course() != Course.UNPREPARED || load.starvation().isEmpty()
+    return passed.result() != Result.UNPREPARED || load.starvation().isEmpty()
         ? passed
-        : new Passed(Course.STARVED, passed.exchanges());
+        : new Passed(Result.STARVED, passed.exchanges());
   }
 
   boolean haveFailed() {
@@ -49,15 +49,17 @@ final class Trials {
     }
   }
 
-  /** Looks for the exchange at which an outage leaves a commit in doubt, from the last one back. */
+  /**
+   * Searches for the exchange at which an outage leaves a commit in doubt, from the last one back.
+   */
   private Passed afterADoubt(Combination it) {
     int count = exchangesOfACommit();
     int first = afterTheEffect;
-    Passed passed = new Passed(Course.UNPREPARED, 0);
-    for (int n = 0; n < count && passed.course() == Course.UNPREPARED; n++) {
+    Passed passed = new Passed(Result.UNPREPARED, 0);
+    for (int n = 0; n < count && passed.result() == Result.UNPREPARED; n++) {
       int after = (first + n) % count;
       passed = attempt(it, count - after);
-      afterTheEffect = passed.course() == Course.UNPREPARED ? first : after;
+      afterTheEffect = passed.result() == Result.UNPREPARED ? first : after;
     }
     return passed;
   }
@@ -65,7 +67,7 @@ final class Trials {
   private synchronized int exchangesOfACommit() {
     if (exchangesOfACommit == 0) {
       exchangesOfACommit =
-          attempt(Combination.unharmed(SpiCall.COMMIT, Situation.USUAL)).exchanges();
+          attempt(Combination.withoutFault(SpiCall.COMMIT, StartState.USUAL)).exchanges();
     }
     return exchangesOfACommit;
   }
@@ -82,15 +84,15 @@ final class Trials {
                 "A trial does not count, because {}: {}",
                 excuse.get(),
                 it.failed(e, seed).getMessage());
-        return new Passed(Course.EXCUSED, 0);
+        return new Passed(Result.EXCUSED, 0);
       }
       failure.compareAndSet(null, it.failed(e, seed));
-      return new Passed(Course.MISSED, 0);
+      return new Passed(Result.MISSED, 0);
     }
   }
 
   private StorageTarget registryFor(Combination it) {
-    if (it.situation() == Situation.NEVER_OPENED) {
+    if (it.state() == StartState.NEVER_OPENED) {
       // A first open may also create what all registries of a database share.
       return engine.untouched().get();
     }

@@ -1,7 +1,7 @@
 package io.registrar.tck.network;
 
-import static io.registrar.tck.network.TrialScript.BRIEF;
-import static io.registrar.tck.network.TrialScript.PATIENT;
+import static io.registrar.tck.network.TrialScript.LONG_TIMEOUT;
+import static io.registrar.tck.network.TrialScript.SHORT_TIMEOUT;
 
 import io.registrar.spi.Floor;
 import io.registrar.spi.Storage;
@@ -32,7 +32,10 @@ final class Writers {
   ObservedSession lead(Storage storage, Floor floor) {
     ObservedSession session =
         ObservedRegistry.patiently(
-            "3.4", "an acquire", PATIENT, () -> stage.registry.acquire(storage, floor, PATIENT));
+            "3.4",
+            "an acquire",
+            LONG_TIMEOUT,
+            () -> stage.registry.acquire(storage, floor, LONG_TIMEOUT));
     sessions.add(session);
     return session;
   }
@@ -51,7 +54,7 @@ final class Writers {
   void commitAsHolder() {
     ObservedSession session = holder;
     if (session != null) {
-      session.commit(BatchKind.SMALL, PATIENT).ifPresent(version -> committed = version);
+      session.commit(BatchKind.SMALL, LONG_TIMEOUT).ifPresent(version -> committed = version);
     }
   }
 
@@ -61,11 +64,11 @@ final class Writers {
         ObservedRegistry.patiently(
             "7.3",
             "a commit",
-            PATIENT.multipliedBy(2),
+            LONG_TIMEOUT.multipliedBy(2),
             () -> {
               ObservedSession session = holder;
               return (session == null || session.hasEnded() ? leadNear() : session)
-                  .commit(kind, PATIENT);
+                  .commit(kind, LONG_TIMEOUT);
             });
   }
 
@@ -77,13 +80,13 @@ final class Writers {
    */
   void tryAll(int turn) {
     List<ObservedSession> ended = sessions.stream().filter(ObservedSession::hasEnded).toList();
-    long before = stage.registry.read(stage.near(), PATIENT).orElse(0L);
+    long before = stage.registry.read(stage.near(), LONG_TIMEOUT).orElse(0L);
     for (ObservedSession session : ended) {
       tryOnce(session, turn);
       session.close();
     }
     long after =
-        ended.isEmpty() ? before : stage.registry.read(stage.near(), PATIENT).orElse(before);
+        ended.isEmpty() ? before : stage.registry.read(stage.near(), LONG_TIMEOUT).orElse(before);
     if (after < before) {
       throw ObservedRegistry.broken(
           "6.2", "closing a session took the registry from version " + before + " to " + after);
@@ -93,9 +96,9 @@ final class Writers {
 
   private static void tryOnce(ObservedSession session, int turn) {
     if (turn % 2 == 0) {
-      session.confirm(BRIEF);
+      session.confirm(SHORT_TIMEOUT);
     }
-    session.commit(BatchKind.SMALL, BRIEF);
-    session.confirm(BRIEF);
+    session.commit(BatchKind.SMALL, SHORT_TIMEOUT);
+    session.confirm(SHORT_TIMEOUT);
   }
 }

@@ -1,7 +1,6 @@
 /**
  * Generated network faults: each call of the SPI, in each state, at each of its exchanges, with
- * each fate and each thing that may happen meanwhile. Nothing here knows a protocol; the histories'
- * model judges.
+ * each fault and each concurrent event. Nothing here knows a protocol; the histories' model judges.
  *
  * <p>Internal: any release may change it.
  */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class CoveringOrderTest {
   /**
-   * Three small calls, of three exchanges each, and six kinds of fate with a rival, four without.
+   * Three small calls, of three exchanges each, and six kinds of fault with a rival, four without.
    */
   private static final int RACES = 3 * 3 * (6 + 4);
 
@@ -20,11 +20,11 @@ class CoveringOrderTest {
   CoveringOrderTest() {
     for (SpiCall call : SpiCall.COMMIT.to(SpiCall.CONFIRM)) {
       for (int number = 1; number <= 3; number++) {
-        for (Fate fate : Fate.values()) {
-          for (Meanwhile meanwhile : Meanwhile.values()) {
+        for (Fate fault : Fate.values()) {
+          for (Interference interference : Interference.values()) {
             product.add(
                 new Combination(
-                    call, Situation.USUAL, new Exchange(number, 3, 0), fate, meanwhile));
+                    call, StartState.USUAL, new Exchange(number, 3, 0), fault, interference));
           }
         }
       }
@@ -43,11 +43,11 @@ class CoveringOrderTest {
   void everyPairFollowsTheRaces() {
     List<Combination> order = CoveringOrder.of(product, new Random(1));
 
-    int pairs = Fate.values().length * Meanwhile.values().length;
+    int pairs = Fate.values().length * Interference.values().length;
     assertThat(
             order.stream()
                 .limit(pairs + 35L + RACES)
-                .map(it -> List.of(it.fate(), it.meanwhile()))
+                .map(it -> List.of(it.fault(), it.interference()))
                 .distinct())
         .hasSize(pairs);
   }
@@ -58,9 +58,9 @@ class CoveringOrderTest {
     assertThat(
             order.stream()
                 .limit(RACES)
-                .filter(it -> it.meanwhile() == Meanwhile.RIVAL_COMMITS)
+                .filter(it -> it.interference() == Interference.RIVAL_COMMITS)
                 .filter(it -> it.call().size() == BatchKind.SMALL)
-                .filter(it -> it.fate().sequel == Fate.Sequel.OUTAGE)
+                .filter(it -> it.fault().aftermath == Fate.Aftermath.OUTAGE)
                 .map(it -> List.of(it.call(), it.exchange()))
                 .distinct())
         .hasSize(3 * 3);

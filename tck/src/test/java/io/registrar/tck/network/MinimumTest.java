@@ -2,8 +2,8 @@ package io.registrar.tck.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.tck.network.FaultTrial.Course;
 import io.registrar.tck.network.FaultTrial.Passed;
+import io.registrar.tck.network.FaultTrial.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -18,13 +18,13 @@ class MinimumTest {
 
     assertThat(least).hasSizeLessThan(45);
     assertThat(least).extracting(Combination::call).containsAll(SpiCall.COMMIT.to(SpiCall.CONFIRM));
-    assertThat(least).extracting(Combination::fate).contains(Fate.values());
-    assertThat(least).extracting(Combination::meanwhile).contains(Meanwhile.values());
+    assertThat(least).extracting(Combination::fault).contains(Fate.values());
+    assertThat(least).extracting(Combination::interference).contains(Interference.values());
     assertThat(least)
-        .extracting(Combination::situation)
-        .contains(Situation.CONNECTIONS_CUT, Situation.UNKNOWN_ARRIVED);
+        .extracting(Combination::state)
+        .contains(StartState.CONNECTIONS_CUT, StartState.UNKNOWN_ARRIVED);
 
-    least.forEach(it -> minimum.note(it, new Passed(Course.STRUCK, 3)));
+    least.forEach(it -> minimum.note(it, new Passed(Result.INJECTED, 3)));
     assertThat(minimum.missing()).isEmpty();
   }
 
@@ -32,10 +32,10 @@ class MinimumTest {
   void starvedTrialsNeverLowerIt() {
     List<Combination> least = minimum.missing();
     for (int round = 0; round < 10; round++) {
-      least.forEach(it -> minimum.note(it, new Passed(Course.STARVED, 0)));
+      least.forEach(it -> minimum.note(it, new Passed(Result.STARVED, 0)));
     }
 
-    assertThat(minimum.missing()).extracting(Combination::fate).contains(Fate.values());
+    assertThat(minimum.missing()).extracting(Combination::fault).contains(Fate.values());
   }
 
   @Test
@@ -43,22 +43,22 @@ class MinimumTest {
     Combination race =
         minimum.missing().stream().filter(it -> it.exchange().number() == 3).findFirst().get();
 
-    minimum.note(race, new Passed(Course.MISSED, 2));
+    minimum.note(race, new Passed(Result.MISSED, 2));
     assertThat(minimum.missing()).contains(race);
 
-    minimum.note(race, new Passed(Course.MISSED, 2));
+    minimum.note(race, new Passed(Result.MISSED, 2));
     assertThat(minimum.missing())
         .doesNotContain(race)
-        .extracting(Combination::fate)
-        .contains(race.fate());
+        .extracting(Combination::fault)
+        .contains(race.fault());
   }
 
   @Test
   void aTrialThatFailedUnderLoadMustItselfBeRepeated() {
     List<Combination> least = minimum.missing();
-    least.forEach(it -> minimum.note(it, new Passed(Course.STRUCK, 3)));
+    least.forEach(it -> minimum.note(it, new Passed(Result.INJECTED, 3)));
 
-    minimum.note(least.get(0), new Passed(Course.EXCUSED, 0));
+    minimum.note(least.get(0), new Passed(Result.EXCUSED, 0));
 
     assertThat(minimum.missing()).containsExactly(least.get(0));
   }
@@ -66,12 +66,12 @@ class MinimumTest {
   private static List<Combination> product() {
     List<Combination> product = new ArrayList<>();
     for (SpiCall call : SpiCall.COMMIT.to(SpiCall.CONFIRM)) {
-      for (Situation state : Situation.values()) {
+      for (StartState state : StartState.values()) {
         for (int number = 1; number <= 3 && state.fits(call); number++) {
-          for (Fate fate : Fate.values()) {
-            for (Meanwhile meanwhile : Meanwhile.values()) {
+          for (Fate fault : Fate.values()) {
+            for (Interference interference : Interference.values()) {
               product.add(
-                  new Combination(call, state, new Exchange(number, 3, 0), fate, meanwhile));
+                  new Combination(call, state, new Exchange(number, 3, 0), fault, interference));
             }
           }
         }

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 /** The tests' HTTP client. It follows no redirect. Headers are names and values in turn. */
 public final class Requests {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private Requests() {}
 
@@ -48,7 +48,7 @@ public final class Requests {
   private static HttpRequest request(String method, URI uri, String body, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(uri)
-            .timeout(Deadline.scaled(PATIENCE))
+            .timeout(Deadline.scaled(TIMEOUT))
             .method(
                 method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     return (headers.length == 0 ? request : request.headers(headers)).build();

@@ -14,16 +14,16 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** One connection through an {@link AmbushProxy}, with a thread for each direction. */
-final class AmbushedLink {
+/** One connection through an {@link FaultProxy}, with a thread for each direction. */
+final class FaultyLink {
   /** A request is taken as whole when its client has been quiet for this long. */
   private static final int WHOLE_MILLIS = 25;
 
   /** How long the answer to a held request is waited for; an engine may have none. */
   private static final Duration ANSWER = Deadline.scaled(Duration.ofMillis(400));
 
-  private final AmbushProxy proxy;
-  private final Ambush ambush;
+  private final FaultProxy proxy;
+  private final FaultInjector injector;
   private final Socket client;
   private final Socket server = new Socket();
   private final AtomicInteger pumps = new AtomicInteger(2);
@@ -36,16 +36,16 @@ final class AmbushedLink {
   /** Whether the engine's last bytes filled the buffer, and so may have ended within a message. */
   private volatile boolean withinAReply;
 
-  AmbushedLink(AmbushProxy proxy, Socket client) {
+  FaultyLink(FaultProxy proxy, Socket client) {
     this.proxy = proxy;
-    this.ambush = proxy.ambush;
+    this.injector = proxy.injector;
     this.client = client;
   }
 
   /** Lets the held request go, and waits until the engine has dealt with it. */
-  static void land(Ambush ambush) {
-    ambush.released.complete(true);
-    ambush.landed.completeOnTimeout(false, ANSWER.toMillis(), TimeUnit.MILLISECONDS).join();
+  static void land(FaultInjector injector) {
+    injector.released.complete(true);
+    injector.landed.completeOnTimeout(false, ANSWER.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 
   void start(InetSocketAddress engine) {
@@ -68,7 +68,7 @@ final class AmbushedLink {
   }
 
   private void pump(Direction direction, Socket from, Socket to) {
-    byte[] buffer = new byte[Ambush.STREAM_BYTES];
+    byte[] buffer = new byte[FaultInjector.STREAM_BYTES];
     try {
       for (int count = from.getInputStream().read(buffer);
           count >= 0;
@@ -94,8 +94,8 @@ final class AmbushedLink {
   private void noteAnswer(Direction direction) {
     if (direction == Direction.TO_CLIENT
         && holds
-        && (ambush.released.isDone() || server.isClosed())) {
-      ambush.landed.complete(true);
+        && (injector.released.isDone() || server.isClosed())) {
+      injector.landed.complete(true);
     }
   }
 
@@ -104,40 +104,41 @@ final class AmbushedLink {
     if (direction == Direction.TO_SERVER && unanswered.length == 0) {
       unanswered = bytes;
     }
-    Ambush.Order order = ambush.meet(this, direction, bytes.length);
-    if (order == Ambush.Order.STRIKE) {
-      return strike(direction, bytes, to);
-    } else if (order == Ambush.Order.LOSE) {
+    FaultInjector.Action order = injector.decide(this, direction, bytes.length);
+    if (order == FaultInjector.Action.INJECT) {
+      return inject(direction, bytes, to);
+    } else if (order == FaultInjector.Action.LOSE) {
       cut();
       return false;
-    } else if (order == Ambush.Order.LAND_FIRST) {
-      land(ambush);
+    } else if (order == FaultInjector.Action.LAND_FIRST) {
+      land(injector);
     }
     proxy.awaitEndOfSilence();
     if (direction == Direction.TO_CLIENT) {
       unanswered = new byte[0];
-      withinAReply = bytes.length == Ambush.STREAM_BYTES;
+      withinAReply = bytes.length == FaultInjector.STREAM_BYTES;
     }
     to.getOutputStream().write(bytes);
     return true;
   }
 
-  private boolean strike(Direction direction, byte[] bytes, Socket to) throws IOException {
-    Fate fate = ambush.fate;
+  private boolean inject(Direction direction, byte[] bytes, Socket to) throws IOException {
+    Fate fault = injector.fault;
     // What the engine sent unasked has no request that could be held.
     holds =
-        direction == Direction.TO_SERVER && (fate.harm == Fate.Harm.LATE || fate.outlastsTheCall());
+        direction == Direction.TO_SERVER
+            && (fault.effect == Fate.Effect.LATE || fault.outlastsTheCall());
     if (!holds) {
-      ambush.landed.complete(false);
+      injector.landed.complete(false);
     }
     proxy.spreadFrom(this);
-    ambush.struck.complete(true);
+    injector.injected.complete(true);
     byte[] whole = holds ? withTheRest(bytes) : bytes;
-    ambush.resumed.join();
-    if (fate.harm == Fate.Harm.WAITS) {
+    injector.resumed.join();
+    if (fault.effect == Fate.Effect.WAITS) {
       proxy.awaitEndOfSilence();
       if (holds) {
-        ambush.released.join();
+        injector.released.join();
       }
       to.getOutputStream().write(whole);
       return true;
@@ -145,11 +146,11 @@ final class AmbushedLink {
       abandoned = true;
       sendError();
       close(client);
-      ambush.released.join();
+      injector.released.join();
       server.getOutputStream().write(whole);
       // Some engines drop what they have not begun when they see the end of its connection.
-      land(ambush);
-    } else if (fate.harm == Fate.Harm.TORN) {
+      land(injector);
+    } else if (fault.effect == Fate.Effect.TORN) {
       to.getOutputStream().write(bytes, 0, bytes.length / 2);
     } else {
       sendError();

@@ -6,7 +6,7 @@ import java.util.EnumSet;
  * The fifth list: what else happens, either while the call stands at its fault or after it has
  * ended. A held request lands after all of these. In an election, to acquire is to campaign.
  */
-enum Meanwhile {
+enum Interference {
   NOTHING("nothing"),
   HOLDER_COMMITS("the session that was acquired before commits"),
   RIVAL_ACQUIRES("another acquires"),
@@ -20,7 +20,7 @@ enum Meanwhile {
 
   private final String words;
 
-  Meanwhile(String words) {
+  Interference(String words) {
     this.words = words;
   }
 

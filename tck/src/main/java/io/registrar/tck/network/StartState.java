@@ -1,7 +1,7 @@
 package io.registrar.tck.network;
 
 /** The second list: the state in which a call finds its storage. */
-enum Situation {
+enum StartState {
   USUAL("as usual"),
   NEVER_OPENED("nobody has opened the registry before"),
   CONNECTIONS_CUT("its idle connections have just been cut"),
@@ -11,7 +11,7 @@ enum Situation {
 
   private final String words;
 
-  Situation(String words) {
+  StartState(String words) {
     this.words = words;
   }
 
@@ -31,7 +31,7 @@ enum Situation {
   }
 
   /** Whether the call does other work than usual here, so that its exchanges need counting. */
-  boolean reshapes(SpiCall call) {
+  boolean changesExchangesOf(SpiCall call) {
     return this == NEVER_OPENED
         || this == WAITING
         || (followsAnUnknownOutcome() && call == SpiCall.SESSION_CLOSE);

@@ -11,22 +11,22 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The network of one trial: every connection passes its {@link Ambush}. Loopback only. */
-final class AmbushProxy implements AutoCloseable {
-  final Ambush ambush;
+/** The network of one trial: every connection passes its {@link FaultInjector}. Loopback only. */
+final class FaultProxy implements AutoCloseable {
+  final FaultInjector injector;
   private final InetSocketAddress engine;
   private final Optional<Faults.ErrorReply> errors;
   private final ServerSocket listener;
-  private final Set<AmbushedLink> links = ConcurrentHashMap.newKeySet();
+  private final Set<FaultyLink> links = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Boolean> healed = new CompletableFuture<>();
-  private volatile Fate.Sequel trouble = Fate.Sequel.NONE;
-  private volatile boolean forged;
+  private volatile Fate.Aftermath trouble = Fate.Aftermath.NONE;
+  private volatile boolean errorSent;
 
-  AmbushProxy(InetSocketAddress engine, Ambush ambush, Optional<Faults.ErrorReply> errors)
+  FaultProxy(InetSocketAddress engine, FaultInjector injector, Optional<Faults.ErrorReply> errors)
       throws IOException {
     this.errors = errors;
     this.engine = engine;
-    this.ambush = ambush;
+    this.injector = injector;
     listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     Daemons.start("proxy-" + listener.getLocalPort(), this::accept);
   }
@@ -35,38 +35,38 @@ final class AmbushProxy implements AutoCloseable {
     return (InetSocketAddress) listener.getLocalSocketAddress();
   }
 
-  /** Begins the outage or the silence of the fate, if it has one. */
-  void spreadFrom(AmbushedLink struck) {
-    trouble = ambush.fate.sequel;
+  /** Begins the outage or the silence of the fault, if it has one. */
+  void spreadFrom(FaultyLink injected) {
+    trouble = injector.fault.aftermath;
     if (isOut()) {
-      links.stream().filter(link -> !link.equals(struck)).forEach(AmbushedLink::cut);
+      links.stream().filter(link -> !link.equals(injected)).forEach(FaultyLink::cut);
     }
   }
 
   /** Begins an outage without waiting for an exchange. */
-  void strikeBetweenExchanges() {
-    trouble = Fate.Sequel.OUTAGE;
+  void injectBetweenExchanges() {
+    trouble = Fate.Aftermath.OUTAGE;
     cutAll();
-    ambush.strikeNow();
+    injector.injectNow();
   }
 
   void cutAll() {
-    links.forEach(AmbushedLink::cut);
+    links.forEach(FaultyLink::cut);
   }
 
-  /** The error that the fate gives in answer to this request; no bytes for none. */
+  /** The error that the fault gives in answer to this request; no bytes for none. */
   byte[] errorFor(byte[] request) {
-    if (ambush.fate.sequel != Fate.Sequel.ERROR) {
+    if (injector.fault.aftermath != Fate.Aftermath.ERROR) {
       return new byte[0];
     }
     byte[] error = errors.orElseThrow().to(request.clone());
-    forged = error.length > 0;
+    errorSent = error.length > 0;
     return error;
   }
 
-  /** False if the fate has an error, and none fitted the exchange. */
+  /** False if the fault has an error, and none fitted the exchange. */
   boolean hasDoneItsPart() {
-    return forged || ambush.fate.sequel != Fate.Sequel.ERROR;
+    return errorSent || injector.fault.aftermath != Fate.Aftermath.ERROR;
   }
 
   /** Ends the outage or silence. A held request stays held. */
@@ -75,38 +75,38 @@ final class AmbushProxy implements AutoCloseable {
   }
 
   void awaitEndOfSilence() {
-    if (trouble == Fate.Sequel.SILENCE) {
+    if (trouble == Fate.Aftermath.SILENCE) {
       healed.join();
     }
   }
 
-  void forget(AmbushedLink link) {
+  void forget(FaultyLink link) {
     links.remove(link);
   }
 
   /** Lets everything through that waits. */
-  void giveWay() {
-    ambush.disarm();
+  void releaseAll() {
+    injector.disarm();
     heal();
-    ambush.resumed.complete(true);
-    ambush.released.complete(true);
+    injector.resumed.complete(true);
+    injector.released.complete(true);
   }
 
   @Override
   public void close() throws IOException {
     listener.close();
     cutAll();
-    giveWay();
+    releaseAll();
   }
 
   private boolean isOut() {
-    return trouble == Fate.Sequel.OUTAGE && !healed.isDone();
+    return trouble == Fate.Aftermath.OUTAGE && !healed.isDone();
   }
 
   private void accept() {
     while (!listener.isClosed()) {
       try {
-        AmbushedLink link = new AmbushedLink(this, listener.accept());
+        FaultyLink link = new FaultyLink(this, listener.accept());
         links.add(link);
         if (isOut() || listener.isClosed()) {
           link.cut();

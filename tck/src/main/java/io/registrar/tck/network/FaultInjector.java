@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * traffic counts too: it moves a fault to a neighbouring exchange, and changes no verdict.
  * Thread-safe.
  */
-final class Ambush {
+final class FaultInjector {
   /** So many bytes in one direction count as another exchange. */
   static final int STREAM_BYTES = 64 << 10;
 
@@ -19,9 +19,9 @@ final class Ambush {
   private static final long PAUSE_NANOS = 30_000_000;
 
   /** What to do with some bytes. */
-  enum Order {
+  enum Action {
     PASS,
-    STRIKE,
+    INJECT,
     LOSE,
     LAND_FIRST
   }
@@ -29,12 +29,12 @@ final class Ambush {
   /** The bytes that have gone one way on a connection since the last went the other. */
   private record Run(Direction direction, long bytes, long at) {}
 
-  final Fate fate;
+  final Fate fault;
 
   /** Completes when the call stands at its fault. */
-  final CompletableFuture<Boolean> struck = new CompletableFuture<>();
+  final CompletableFuture<Boolean> injected = new CompletableFuture<>();
 
-  /** Lets the fate take its course. */
+  /** Lets the fault take effect. */
   final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
 
   /** Lets the held request go. */
@@ -47,29 +47,29 @@ final class Ambush {
   private final Map<Object, Run> runs = new HashMap<>();
   private boolean armed;
   private int count;
-  private int struckAt;
-  private @Nullable Object doomed;
+  private int injectedAt;
+  private @Nullable Object targeted;
 
-  Ambush(Exchange exchange, Fate fate) {
+  FaultInjector(Exchange exchange, Fate fault) {
     this.exchange = exchange;
-    this.fate = fate;
+    this.fault = fault;
   }
 
   synchronized void arm() {
     armed = true;
   }
 
-  /** Strikes no more, and answers whether it has. */
+  /** Injects no more, and answers whether it has. */
   synchronized boolean disarm() {
     armed = false;
-    return struckAt > 0;
+    return injectedAt > 0;
   }
 
-  /** Counts a fault that needs no exchange as struck. */
-  synchronized void strikeNow() {
-    struckAt = Math.max(1, count);
+  /** Counts a fault that needs no exchange as injected. */
+  synchronized void injectNow() {
+    injectedAt = Math.max(1, count);
     landed.complete(false);
-    struck.complete(true);
+    injected.complete(true);
   }
 
   synchronized int count() {
@@ -81,30 +81,31 @@ final class Ambush {
     return count >= Math.max(1, exchange.number());
   }
 
-  synchronized Order meet(Object connection, Direction direction, int bytes) {
+  synchronized Action decide(Object connection, Direction direction, int bytes) {
     if (!armed) {
-      return Order.PASS;
+      return Action.PASS;
     }
     boolean request = direction == Direction.TO_SERVER;
     if (begins(connection, direction, bytes)) {
       count++;
       boolean second =
-          struckAt > 0 && fate.hasASecondPart() && count == struckAt + exchange.later();
-      if (second && fate.sequel == Fate.Sequel.LANDS) {
-        return Order.LAND_FIRST;
+          injectedAt > 0 && fault.hasASecondPart() && count == injectedAt + exchange.later();
+      if (second && fault.aftermath == Fate.Aftermath.LANDS) {
+        return Action.LAND_FIRST;
       } else if (second || count == exchange.number()) {
-        doomed = connection;
+        targeted = connection;
       }
     }
-    if (!connection.equals(doomed) || (request && (struckAt > 0 || fate.strikes != direction))) {
-      return Order.PASS;
+    if (!connection.equals(targeted)
+        || (request && (injectedAt > 0 || fault.direction != direction))) {
+      return Action.PASS;
     }
-    doomed = null;
-    if (struckAt > 0) {
-      return Order.LOSE;
+    targeted = null;
+    if (injectedAt > 0) {
+      return Action.LOSE;
     }
-    struckAt = count;
-    return Order.STRIKE;
+    injectedAt = count;
+    return Action.INJECT;
   }
 
   private boolean begins(Object connection, Direction direction, int bytes) {
