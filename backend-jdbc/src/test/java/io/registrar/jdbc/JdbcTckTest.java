@@ -35,22 +35,26 @@ class JdbcTckTest extends StorageTck {
     try {
       String database = server.createDatabase();
       databases.add(database);
-      return new StorageTarget(
-          JdbcStorageProvider.class,
-          Map.of(
-              "jdbc_url",
-              server.url(database),
-              "jdbc_user",
-              PostgresServer.USER,
-              "jdbc_connect_timeout",
-              "20secs",
-              "jdbc_password_file",
-              server.passwordFile().toString()),
-          RegistryName.DEFAULT,
-          directory);
+      return target(server, database, directory);
     } catch (SQLException e) {
       throw new AssertionError(e);
     }
+  }
+
+  private static StorageTarget target(PostgresServer server, String database, Path directory) {
+    return new StorageTarget(
+        JdbcStorageProvider.class,
+        Map.of(
+            "jdbc_url",
+            server.url(database),
+            "jdbc_user",
+            PostgresServer.USER,
+            "jdbc_connect_timeout",
+            "20secs",
+            "jdbc_password_file",
+            server.passwordFile().toString()),
+        RegistryName.DEFAULT,
+        directory);
   }
 
   @Override
@@ -62,6 +66,17 @@ class JdbcTckTest extends StorageTck {
               String url = target.options().get("jdbc_url");
               String database = url.substring(url.lastIndexOf('/') + 1);
               return target.with("jdbc_url", PostgresServer.url(proxy, database));
+            })
+        .withRestart(
+            () -> {
+              PostgresServer own = PostgresServer.startNew("max_connections = 200");
+              return new RestartableSqlServer(own, directory -> target(own, "postgres", directory));
+            })
+        .withUnsafeTargets(
+            (directory, check) -> {
+              try (PostgresServer unsynced = PostgresServer.startNew("fsync = off")) {
+                check.accept(target(unsynced, "postgres", directory));
+              }
             })
         .withErrorReply(request -> poolersError())
         .withForgetting(target -> execute(target, "vacuum"))

@@ -16,6 +16,11 @@ class MariaDbBinaryLogTckTest extends MariaDbTckTest {
   }
 
   @Override
+  MySqlServer startAnother() throws IOException {
+    return MySqlServer.startReplicating(MySqlServer.Flavour.MARIADB);
+  }
+
+  @Override
   MySqlServer server() {
     return server;
   }

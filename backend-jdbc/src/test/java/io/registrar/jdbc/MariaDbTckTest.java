@@ -5,6 +5,7 @@ import io.registrar.spi.StorageProvider;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,11 @@ class MariaDbTckTest extends StorageTck {
     return MySqlServer.shared(MySqlServer.Flavour.MARIADB);
   }
 
+  /** A server like {@link #server}, for a test that harms it. */
+  MySqlServer startAnother() throws IOException {
+    return MySqlServer.startNew(MySqlServer.Flavour.MARIADB);
+  }
+
   Class<? extends StorageProvider> provider() {
     return RenamedProvider.OnMariaDb.class;
   }
@@ -26,12 +32,16 @@ class MariaDbTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {
     try {
-      String url = server().url(server().createDatabase());
-      return new StorageTarget(provider(), server().options(url), RegistryName.DEFAULT, directory)
-          .with("jdbc_lease", "4secs");
+      return target(server(), directory);
     } catch (SQLException e) {
       throw new AssertionError(e);
     }
+  }
+
+  private StorageTarget target(MySqlServer server, Path directory) throws SQLException {
+    String url = server.url(server.createDatabase());
+    return new StorageTarget(provider(), server.options(url), RegistryName.DEFAULT, directory)
+        .with("jdbc_lease", "4secs");
   }
 
   @Override
@@ -40,6 +50,18 @@ class MariaDbTckTest extends StorageTck {
         .withConnection(
             server().address(),
             (target, proxy) -> target.with("jdbc_url", server().url(database(target), proxy)))
+        .withRestart(
+            () -> {
+              MySqlServer own = startAnother();
+              return new RestartableSqlServer(own, directory -> target(own, directory));
+            })
+        .withUnsafeTargets(
+            (directory, check) -> {
+              try (MySqlServer unsynced = startAnother()) {
+                unsynced.sql("", "set global innodb_flush_log_at_trx_commit = 2");
+                check.accept(target(unsynced, directory));
+              }
+            })
         .withErrorReply(MariaDbTckTest::proxysError)
         .withForeignFormat(
             target ->

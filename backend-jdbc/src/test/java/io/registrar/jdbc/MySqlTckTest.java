@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.spi.StorageProvider;
+import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
 /** MySQL keeps the storage contract. */
@@ -9,6 +10,11 @@ class MySqlTckTest extends MariaDbTckTest {
   @Override
   Class<? extends StorageProvider> provider() {
     return RenamedProvider.OnMySql.class;
+  }
+
+  @Override
+  MySqlServer startAnother() throws IOException {
+    return MySqlServer.startNew(MySqlServer.Flavour.MYSQL);
   }
 
   @Override

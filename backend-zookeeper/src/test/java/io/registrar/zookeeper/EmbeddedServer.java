@@ -29,10 +29,15 @@ final class EmbeddedServer implements AutoCloseable {
   }
 
   static EmbeddedServer start(Path directory) throws IOException, InterruptedException {
-    Path data = Files.createDirectory(directory.resolve("data"));
+    return start(directory, 0);
+  }
+
+  /** Serves on this port, or on a free one for 0, from the data that the directory may hold. */
+  static EmbeddedServer start(Path directory, int port) throws IOException, InterruptedException {
+    Path data = Files.createDirectories(directory.resolve("data"));
     HookedServer server = new HookedServer(data);
     NIOServerCnxnFactory connections = new NIOServerCnxnFactory();
-    connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
+    connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 100);
     connections.startup(server);
     return new EmbeddedServer(server, connections);
   }

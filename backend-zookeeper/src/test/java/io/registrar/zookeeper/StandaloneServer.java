@@ -1,7 +1,11 @@
 package io.registrar.zookeeper;
 
 import io.registrar.tck.fault.ChildJvm;
+import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,26 +19,40 @@ final class StandaloneServer implements AutoCloseable {
   private static final Duration LIFE = Duration.ofMinutes(30);
 
   private final Path directory;
-  private final ChildJvm process;
-  private final String connectString;
+  private final List<String> jvmOptions;
+  private ChildJvm process;
+  private String connectString;
 
-  private StandaloneServer(Path directory, ChildJvm process, String connectString) {
+  private StandaloneServer(Path directory, List<String> jvmOptions) {
     this.directory = directory;
-    this.process = process;
-    this.connectString = connectString;
+    this.jvmOptions = jvmOptions;
   }
 
   static StandaloneServer start(String... jvmOptions) throws IOException, InterruptedException {
-    Path directory = Files.createTempDirectory("zookeeper");
-    ChildJvm process =
-        ChildJvm.start(
-            StandaloneServerProcess.class,
-            LIFE,
-            List.of(jvmOptions),
-            List.of(directory.toString()));
+    StandaloneServer server =
+        new StandaloneServer(Files.createTempDirectory("zookeeper"), List.of(jvmOptions));
+    // The system could give a port of its own choice to a client while the server restarts.
+    server.serve(FreePorts.next());
+    return server;
+  }
+
+  /** Kills the server, and starts it again with the same data and port. */
+  void restart() throws IOException, InterruptedException {
+    process.kill();
+    process.close();
+    serve(address().getPort());
+  }
+
+  private void serve(int port) throws IOException, InterruptedException {
+    List<String> arguments = List.of(directory.toString(), Integer.toString(port));
+    process = ChildJvm.start(StandaloneServerProcess.class, LIFE, jvmOptions, arguments);
     String line = process.await(StandaloneServerProcess.SERVES);
-    return new StandaloneServer(
-        directory, process, line.substring(StandaloneServerProcess.SERVES.length()));
+    connectString = line.substring(StandaloneServerProcess.SERVES.length());
+  }
+
+  InetSocketAddress address() {
+    return new InetSocketAddress(
+        InetAddress.getLoopbackAddress(), URI.create("zk://" + connectString).getPort());
   }
 
   String connectString() {

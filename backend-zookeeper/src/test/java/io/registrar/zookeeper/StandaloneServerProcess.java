@@ -3,7 +3,7 @@ package io.registrar.zookeeper;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The process of {@link StandaloneServer}: it serves on a free port until its input ends. */
+/** The process of {@link StandaloneServer}: it serves until its input ends. */
 public final class StandaloneServerProcess {
   /** What its first line begins with; the address follows. */
   static final String SERVES = "serves at ";
@@ -13,10 +13,11 @@ public final class StandaloneServerProcess {
   /**
    * Serves.
    *
-   * @param arguments the directory for the server's data
+   * @param arguments the directory for the server's data, and the port
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    try (EmbeddedServer server = EmbeddedServer.start(Path.of(arguments[0]))) {
+    try (EmbeddedServer server =
+        EmbeddedServer.start(Path.of(arguments[0]), Integer.parseInt(arguments[1]))) {
       System.out.println(SERVES + server.connectString());
       while (System.in.read() >= 0) {
         // Nothing is asked of it: whoever started it goes by ending the input.

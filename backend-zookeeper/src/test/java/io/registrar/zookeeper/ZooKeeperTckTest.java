@@ -3,9 +3,8 @@ package io.registrar.zookeeper;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
-import java.net.InetAddress;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,23 +28,34 @@ class ZooKeeperTckTest extends StorageTck {
 
   @Override
   protected StorageTarget target(Path directory) {
+    return target(server, directory);
+  }
+
+  private static StorageTarget target(StandaloneServer server, Path directory) {
     return StorageTarget.of(ZooKeeperStorageProvider.class, directory)
         .with("zk", "zk://" + server.connectString() + "/tck/" + TESTS.incrementAndGet());
   }
 
   @Override
   protected Faults faults() {
-    int port = URI.create("zk://" + server.connectString()).getPort();
     return Faults.none()
         .withConnection(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+            server.address(),
             (target, proxy) ->
                 target.with(
                     "zk",
                     target
                         .options()
                         .get("zk")
-                        .replace(server.connectString(), "127.0.0.1:" + proxy.getPort())))
+                        .replaceFirst("//[^/]*", "//127.0.0.1:" + proxy.getPort())))
+        .withRestart(() -> new OwnServer(StandaloneServer.start()))
+        // The server would drop the connection on a batch that the storage's limits allow.
+        .withUnsafeTargets(
+            (directory, check) -> {
+              try (StandaloneServer small = StandaloneServer.start("-Djute.maxbuffer=100000")) {
+                check.accept(target(small, directory));
+              }
+            })
         .withErrorReply(ZooKeeperTckTest::timedOut)
         .withForeignFormat(
             target -> {
@@ -69,5 +79,27 @@ class ZooKeeperTckTest extends StorageTck {
     return number <= 0
         ? new byte[0]
         : ByteBuffer.allocate(20).putInt(16).putInt(number).putLong(0).putInt(code).array();
+  }
+
+  private record OwnServer(StandaloneServer server) implements Faults.RestartableEngine {
+    @Override
+    public StorageTarget target(Path directory) {
+      return ZooKeeperTckTest.target(server, directory);
+    }
+
+    @Override
+    public InetSocketAddress address() {
+      return server.address();
+    }
+
+    @Override
+    public void restart() throws IOException, InterruptedException {
+      server.restart();
+    }
+
+    @Override
+    public void close() throws IOException {
+      server.close();
+    }
   }
 }

@@ -114,12 +114,12 @@ interface ConnectionRules extends RuleGroup {
       expects =
           "a commit whose engine goes out of reach ends in time and is told truly, and nothing acknowledged is lost",
       lookAt =
-          "reconnecting without a deadline, a failure to resolve that is called a failure to commit, and what is sent once more after it was called a failure")
+          "reconnecting or writing to a socket without a deadline, a failure to resolve that is called a failure to commit, and what is sent once more after it was called a failure")
   default void rule_7_3_aLostConnectionFailsCommitsCleanly() throws Exception {
     enumerate(
         "commits in an outage",
-        SpiCall.COMMIT.to(SpiCall.COMMIT_LARGE_VALUES),
-        Fate.LATE_IN_AN_OUTAGE.to(Fate.SILENT_AFTER));
+        SpiCall.COMMIT.to(SpiCall.COMMIT_FULL),
+        Fate.LATE_IN_AN_OUTAGE.to(Fate.PEER_STOPS_READING));
   }
 
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -179,9 +179,13 @@ interface ConnectionRules extends RuleGroup {
         .found(
             TckReport.ERROR_REPLIES,
             faults.errors().isPresent() ? "tested" : TckReport.NOT_OFFERED);
-    FaultEnumeration enumeration =
-        new FaultEnumeration(engine, HistoryRules.SEED, time(System.getProperty(SECONDS, "8")));
+    FaultEnumeration enumeration = new FaultEnumeration(engine, HistoryRules.SEED, time());
     underTest().found("network faults of " + what, enumeration.run(calls, fates));
+  }
+
+  /** The time that this run gives each test. */
+  static Optional<Duration> time() {
+    return time(System.getProperty(SECONDS, "8"));
   }
 
   /** The meaning of {@link #SECONDS}; empty for the whole product. */

@@ -92,7 +92,7 @@ public final class ContractRules {
     reasons.put("7.1 repair, stale copies", "needs control over the engine's copies");
     reasons.put("7.2 levels, foreign and inactive registries", "the registrar checks these");
     reasons.put("2.2 loss of a minority", "needs control over the storage's members");
-    reasons.put("7.4", "only the backend knows which engine settings are unsafe");
+    reasons.put("7.4 overridden settings", "only the backend knows which settings it overrides");
     reasons.put("8.2 in the configured time", "only the backend knows the length of its lease");
     return Collections.unmodifiableMap(reasons);
   }

@@ -1,9 +1,12 @@
 package io.registrar.tck;
 
+import java.io.Closeable;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * reason. Immutable.
  */
 public final class Faults {
-  private static final Faults NONE = new Faults(null, 0, null, null, null, null);
+  private static final Faults NONE = new Faults(null, 0, null, null, null, null, null, null);
 
   private final @Nullable Place files;
   private final long diskBytes;
@@ -20,6 +23,8 @@ public final class Faults {
   private final @Nullable Connection connection;
   private final @Nullable Forgetting forgetting;
   private final @Nullable ErrorReply errors;
+  private final @Nullable Callable<? extends RestartableEngine> restarts;
+  private final @Nullable UnsafeTargets unsafe;
 
   private Faults(
       @Nullable Place files,
@@ -27,13 +32,17 @@ public final class Faults {
       @Nullable Disguise foreign,
       @Nullable Connection connection,
       @Nullable Forgetting forgetting,
-      @Nullable ErrorReply errors) {
+      @Nullable ErrorReply errors,
+      @Nullable Callable<? extends RestartableEngine> restarts,
+      @Nullable UnsafeTargets unsafe) {
     this.files = files;
     this.diskBytes = diskBytes;
     this.foreign = foreign;
     this.connection = connection;
     this.forgetting = forgetting;
     this.errors = errors;
+    this.restarts = restarts;
+    this.unsafe = unsafe;
   }
 
   /** No faults: the kit cannot access the engine. */
@@ -46,7 +55,7 @@ public final class Faults {
    * delete and roll back any of them while the storage is closed (rule 7.1).
    */
   public Faults withFiles(Place place) {
-    return new Faults(place, diskBytes, foreign, connection, forgetting, errors);
+    return new Faults(place, diskBytes, foreign, connection, forgetting, errors, restarts, unsafe);
   }
 
   /**
@@ -56,12 +65,12 @@ public final class Faults {
    * @param bytes a size on which the storage opens and has room for some megabytes of records
    */
   public Faults withFullDisk(long bytes) {
-    return new Faults(files, bytes, foreign, connection, forgetting, errors);
+    return new Faults(files, bytes, foreign, connection, forgetting, errors, restarts, unsafe);
   }
 
   /** How to put something of another format in the registry's place (rule 7.2). */
   public Faults withForeignFormat(Disguise disguise) {
-    return new Faults(files, diskBytes, disguise, connection, forgetting, errors);
+    return new Faults(files, diskBytes, disguise, connection, forgetting, errors, restarts, unsafe);
   }
 
   /**
@@ -73,7 +82,14 @@ public final class Faults {
    */
   public Faults withConnection(InetSocketAddress engine, Detour detour) {
     return new Faults(
-        files, diskBytes, foreign, new Connection(engine, detour), forgetting, errors);
+        files,
+        diskBytes,
+        foreign,
+        new Connection(engine, detour),
+        forgetting,
+        errors,
+        restarts,
+        unsafe);
   }
 
   /**
@@ -82,7 +98,7 @@ public final class Faults {
    * a call (rules 4.2, 4.3, 9.2, 9.4).
    */
   public Faults withForgetting(Forgetting how) {
-    return new Faults(files, diskBytes, foreign, connection, how, errors);
+    return new Faults(files, diskBytes, foreign, connection, how, errors, restarts, unsafe);
   }
 
   /**
@@ -91,7 +107,34 @@ public final class Faults {
    * then close the connection (rules 5.1, 5.2). Needs {@link #withConnection}.
    */
   public Faults withErrorReply(ErrorReply error) {
-    return new Faults(files, diskBytes, foreign, connection, forgetting, error);
+    return new Faults(files, diskBytes, foreign, connection, forgetting, error, restarts, unsafe);
+  }
+
+  /**
+   * The engine is a server that can die while its clients live on: the kit may start one for a
+   * single test, and restart it before and during calls (rules 2.2, 7.3, 8.2, 9.1, 9.5). Needs
+   * {@link #withConnection}, whose detour must also work for the targets of this engine.
+   *
+   * @param start starts an engine that no other test uses, and returns when it answers
+   */
+  public Faults withRestart(Callable<? extends RestartableEngine> start) {
+    return new Faults(files, diskBytes, foreign, connection, forgetting, errors, start, unsafe);
+  }
+
+  /**
+   * The engine has settings that would break the contract and that the backend cannot override,
+   * such as not syncing: the kit checks that {@code open} refuses them (rule 7.4).
+   */
+  public Faults withUnsafeTargets(UnsafeTargets targets) {
+    return new Faults(files, diskBytes, foreign, connection, forgetting, errors, restarts, targets);
+  }
+
+  Optional<Callable<? extends RestartableEngine>> restarts() {
+    return Optional.ofNullable(restarts);
+  }
+
+  Optional<UnsafeTargets> unsafe() {
+    return Optional.ofNullable(unsafe);
   }
 
   Optional<ErrorReply> errors() {
@@ -151,6 +194,38 @@ public final class Faults {
      * @param request the first bytes of the request as the client sent them, at least one
      */
     byte[] to(byte[] request);
+  }
+
+  /** A running engine that one test has to itself. The kit closes it at the end of that test. */
+  public interface RestartableEngine extends Closeable {
+    /**
+     * A registry in this engine that nobody has opened.
+     *
+     * @param directory an empty directory, for the target's work directory
+     */
+    StorageTarget target(Path directory) throws Exception;
+
+    /** Where the engine listens on this machine, before and after a restart. */
+    InetSocketAddress address();
+
+    /**
+     * Kills the engine without an orderly shutdown, starts it on the same data, and returns when it
+     * answers. What it kept only in memory must be gone. Never called by two threads at once.
+     */
+    void restart() throws Exception;
+  }
+
+  /** Sets up engines whose settings would break the contract. */
+  @FunctionalInterface
+  public interface UnsafeTargets {
+    /**
+     * Sets up each such engine, passes a target in it to the check, and then removes the engine. No
+     * other test may be affected.
+     *
+     * @param directory an empty directory, for the targets' work directory
+     * @param check throws an {@link AssertionError} unless {@code open} refuses the target
+     */
+    void offer(Path directory, Consumer<StorageTarget> check) throws Exception;
   }
 
   /** Routes a target's connections through a proxy. */

@@ -24,6 +24,7 @@ final class LongestFirst implements MethodOrderer {
           HistoryRules.class,
           CutOffRules.class,
           ElectionRules.class,
+          EngineRules.class,
           ConnectionRules.class,
           DurabilityRules.class,
           LifeCycleRules.class,

@@ -47,6 +47,7 @@ public abstract class StorageTck
         SnapshotRules,
         OutcomeRules,
         ConnectionRules,
+        EngineRules,
         LifeCycleRules,
         ReopeningRules,
         DamageRules,

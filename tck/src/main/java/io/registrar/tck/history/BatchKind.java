@@ -16,10 +16,15 @@ public enum BatchKind {
   /** More records than a usual page or statement holds. */
   MANY_KEYS,
   /** Values that a backend may have to split, or send ahead. */
-  LARGE_VALUES;
+  LARGE_VALUES,
+  /** As many bytes as the limits allow, which may be more than the buffers of a socket hold. */
+  FULL;
 
   private static final int KEYS = 1_200;
   private static final int LARGEST_BATCH = 2 << 20;
+
+  /** More than one of these keys counts for in a batch. */
+  private static final int KEY_BYTES = 100;
 
   /** Like a {@link NumberedBatch}, it names itself in the header and leaves a marker. */
   Batch batch(int op, long base, Limits limits) {
@@ -31,6 +36,13 @@ public enum BatchKind {
       int third = (int) Math.min(LARGEST_BATCH, limits.maxBatchBytes() - 4_096) / 3;
       for (int i = 0; i < 3; i++) {
         batch.put(fill(i), bytes(random, Math.min(third, limits.maxValueBytes())));
+      }
+    } else if (this == FULL) {
+      long left = limits.maxBatchBytes() - 4_096;
+      for (int i = 0; i < limits.maxBatchKeys() - 3 && left > KEY_BYTES; i++) {
+        int size = (int) Math.min(left - KEY_BYTES, limits.maxValueBytes());
+        batch.put(fill(i), bytes(random, size));
+        left -= KEY_BYTES + size;
       }
     } else if (this == MANY_KEYS) {
       for (int i = 0; i < KEYS; i++) {

@@ -80,14 +80,20 @@ public final class ObservedRegistry {
 
   /** Reads the head of a storage that implements {@link HeadLookup}. */
   public void readHead(Storage storage, Duration timeout) {
+    head(storage, timeout);
+  }
+
+  Optional<HeadLookup.Head> head(Storage storage, Duration timeout) {
     long invoked = System.nanoTime();
     try {
       HeadLookup.Head head =
           timed("readHead", timeout, () -> ((HeadLookup) storage).readHead(timeout));
       long op = NumberedBatch.number(head.header().bytes());
       add(new Call.HeadRead(client(), invoked, System.nanoTime(), head.version(), op));
+      return Optional.of(head);
     } catch (StorageException e) {
       mustBeAllowed("readHead", storage, e);
+      return Optional.empty();
     }
   }
 

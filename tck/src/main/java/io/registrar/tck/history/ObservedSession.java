@@ -72,9 +72,13 @@ public final class ObservedSession {
     return outcome == Call.Outcome.COMMITTED ? Optional.of(version) : Optional.empty();
   }
 
-  public synchronized void confirm(Duration timeout) {
+  public void confirm(Duration timeout) {
+    isConfirmed(timeout);
+  }
+
+  synchronized boolean isConfirmed(Duration timeout) {
     if (closed) {
-      return;
+      return false;
     }
     long invoked = System.nanoTime();
     boolean fenced = false;
@@ -90,12 +94,13 @@ public final class ObservedSession {
     } catch (StorageException e) {
       fenced = failed("confirm", e) == Call.Outcome.FENCED;
       if (!fenced) {
-        return;
+        return false;
       }
     }
     registry.add(
         new Call.Confirm(
             ObservedRegistry.client(), session.epoch(), invoked, System.nanoTime(), fenced));
+    return !fenced;
   }
 
   /** Closes it; later calls are not made. */

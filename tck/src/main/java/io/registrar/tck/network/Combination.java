@@ -16,6 +16,25 @@ record Combination(
     return new Combination(call, state, Exchange.NONE, Fate.REQUEST_WAITS, Interference.NOTHING);
   }
 
+  /** The call after a restart, which is the only fault of its trial. */
+  static Combination afterARestart(SpiCall call) {
+    return withoutFault(call, StartState.RESTARTED);
+  }
+
+  /** The one trial of a full batch. It takes seconds, and other faults need no such size. */
+  static Combination unreadRequest() {
+    return new Combination(
+        SpiCall.COMMIT_FULL,
+        StartState.USUAL,
+        Exchange.MID_REQUEST,
+        Fate.PEER_STOPS_READING,
+        Interference.NOTHING);
+  }
+
+  boolean restartsTheEngine() {
+    return state == StartState.RESTARTED || interference == Interference.ENGINE_RESTARTS;
+  }
+
   /** Whether it differs from every other combination in what it can show. */
   boolean makesSense() {
     // The end of every trial has a rival and a second try; only a held request tells them apart.
@@ -26,6 +45,7 @@ record Combination(
             || fault.cutsOff();
     boolean possible =
         !(call.isOfAnElection() && interference.commits())
+            && (fault != Fate.PEER_STOPS_READING || equals(unreadRequest()))
             && !(call == SpiCall.OPEN && interference == Interference.CLOSED)
             && !(state == StartState.NEVER_OPENED && interference == Interference.HOLDER_COMMITS)
             && (!exchange.equals(Exchange.BETWEEN) || fault == Fate.REPLY_LOST_IN_AN_OUTAGE);
@@ -42,7 +62,7 @@ record Combination(
             "call:      " + call,
             "state:     " + state,
             "exchange:  " + exchange,
-            "fault:      " + (exchange.equals(Exchange.NONE) ? "none" : fault),
+            "fault:     " + (exchange.equals(Exchange.NONE) ? "none" : fault),
             "meanwhile: " + interference,
             "broke:     " + cause.getMessage()),
         cause);
@@ -60,8 +80,7 @@ record Combination(
       return finding.of("6.2");
     }
     // So does the harm of a commit's request that lands after its caller was answered.
-    boolean late =
-        state == StartState.UNKNOWN_ON_ITS_WAY || (call.isACommit() && fault.outlastsTheCall());
+    boolean late = state.holdsARequest() || (call.isACommit() && fault.outlastsTheCall());
     return late && finding.getCause() == null
         ? finding.of("5.3, " + String.join(", ", finding.rules()))
         : why;

@@ -1,15 +1,19 @@
 package io.registrar.tck.network;
 
+import static io.registrar.tck.network.ObservedElection.LEASE;
+import static io.registrar.tck.network.ObservedElection.NOTICE;
+
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.history.ObservedRegistry;
+import io.registrar.tck.network.ObservedElection.Term;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The script of campaigns, renewals and resignations. A leader may lose its lease at any time; but
@@ -19,41 +23,42 @@ final class ElectionScript implements TrialScript {
   private static final Candidate FAR = new Candidate("far", "http://127.0.0.1:1");
   private static final Candidate RIVAL = new Candidate("rival", "http://127.0.0.1:2");
   private static final Candidate LAST = new Candidate("last", "http://127.0.0.1:3");
+  private static final Candidate EARLIER = new Candidate("earlier", "http://127.0.0.1:4");
 
-  /** Longer than the usual lease of ten seconds. */
-  private static final Duration LEASE = SHORT_TIMEOUT.multipliedBy(13);
+  /** A usual lease, and the time that an engine may take to notice its end. */
+  private static final Duration EXPIRY = Duration.ofSeconds(16);
 
-  /** How long a leader may take to notice that its lease has run out. */
-  private static final Duration NOTICE = SHORT_TIMEOUT.dividedBy(4);
-
-  private record Term(Candidate candidate, Leadership leadership) {}
-
-  private final ObservedRegistry registry;
+  private final Stage stage;
   private final Combination combination;
   private final Storage far;
   private final Storage near;
-  private final FaultInjector injector;
-  private final List<Term> terms = new CopyOnWriteArrayList<>();
+  private final ObservedElection election;
 
-  ElectionScript(
-      ObservedRegistry registry,
-      Combination combination,
-      Storage far,
-      Storage near,
-      FaultInjector injector) {
-    this.registry = registry;
+  /** The term that is renewed or resigned. */
+  private volatile @Nullable Term own;
+
+  ElectionScript(Stage stage, Combination combination) {
+    this.stage = stage;
     this.combination = combination;
-    this.far = far;
-    this.near = near;
-    this.injector = injector;
+    this.far = stage.far();
+    this.near = stage.near();
+    this.election = new ObservedElection(stage.registry);
   }
 
   @Override
-  public boolean prepare() {
+  public boolean prepare() throws Exception {
+    if (combination.restartsTheEngine()) {
+      // The storage now relies on whatever it loads into the engine for an election.
+      election.resign(election.mustWin(far, FAR));
+    } else if (combination.state() == StartState.RESIGNED) {
+      election.resign(election.mustWin(near, EARLIER));
+    } else if (combination.state() == StartState.EXPIRED && !letALeaseRunOut()) {
+      return false;
+    }
     if (combination.call() == SpiCall.CAMPAIGN_IN_VAIN) {
-      mustWin(near, RIVAL);
+      election.mustWin(near, RIVAL);
     } else if (combination.call() != SpiCall.CAMPAIGN) {
-      mustWin(far, FAR);
+      own = election.mustWin(far, FAR);
     }
     return true;
   }
@@ -70,25 +75,25 @@ final class ElectionScript implements TrialScript {
       case RENEWAL -> {
         // The storage makes this call when it chooses; one that holds a lock never does.
         Deadline end = Deadline.after(Duration.ofSeconds(6));
-        Leadership leadership = terms.get(0).leadership();
+        Leadership leadership = Objects.requireNonNull(own).leadership();
         boolean ended = false;
-        while (!ended && !injector.isReached() && !end.hasPassed()) {
+        while (!ended && !stage.proxy.injector.isReached() && !end.hasPassed()) {
           ended = leadership.awaitEnd(Duration.ofMillis(20));
         }
         leadership.awaitEnd(NOTICE);
       }
-      case RESIGN -> resign(terms.get(0));
-      default -> campaign(far, FAR, timeout());
+      case RESIGN -> election.resign(Objects.requireNonNull(own));
+      default -> election.campaign(far, FAR, timeout());
     }
   }
 
   @Override
   public void interfere() {
     switch (combination.interference()) {
-      case NOTHING -> {}
-      case CLOSED -> registry.close(far);
-      case THEN_GOES_ON -> campaign(far, FAR, untilALeaseEnds());
-      default -> campaign(near, RIVAL, untilALeaseEnds());
+      case NOTHING, ENGINE_RESTARTS -> {}
+      case CLOSED -> stage.registry.close(far);
+      case THEN_GOES_ON -> election.campaign(far, FAR, untilALeaseEnds());
+      default -> election.campaign(near, RIVAL, untilALeaseEnds());
     }
   }
 
@@ -110,83 +115,54 @@ final class ElectionScript implements TrialScript {
 
   @Override
   public void verify() throws Exception {
-    // It wins at once if a late request has ended the lease of one who still leads.
-    campaign(near, LAST, NOTICE);
-    for (Term term : terms) {
-      mustBeNamed(term);
+    if (combination.restartsTheEngine() && combination.call() == SpiCall.RENEWAL) {
+      mustRenewAgain(Objects.requireNonNull(own));
     }
-    for (Term term : terms) {
-      resign(term);
+    // It wins at once if a late request has ended the lease of one who still leads.
+    election.campaign(near, LAST, NOTICE);
+    for (Term term : election.terms()) {
+      election.mustBeNamed(term, near);
+    }
+    for (Term term : election.terms()) {
+      // The cut-off leader's resignation would only wait for its timeout.
+      if (!term.candidate().equals(EARLIER)) {
+        election.resign(term);
+      }
     }
     // The far storage stays open: it must not hold on to a lease that its caller does not have.
-    mustWin(near, LAST).leadership().resign();
+    election.mustWin(near, LAST).leadership().resign();
+    if (combination.restartsTheEngine()) {
+      election.mustWin(far, FAR).leadership().resign();
+    }
   }
 
-  private void mustBeNamed(Term term) {
-    if (!leads(term, Duration.ZERO)) {
-      return;
-    }
-    try {
-      Optional<Candidate> named = near.election().leader(LONG_TIMEOUT);
-      if (!named.equals(Optional.of(term.candidate())) && leads(term, NOTICE)) {
-        throw ObservedRegistry.late(
-            "8.1, 8.3", term.candidate().id() + " leads, and the leader is told as " + named);
+  /** Answers whether the lease ran out; a lock that lasts as long as its process does not. */
+  private boolean letALeaseRunOut() throws Exception {
+    CutOffLeader earlier = stage.openCutOffLeader();
+    Term term = election.mustWin(earlier.storage(), EARLIER);
+    earlier.proxy().partition();
+    // Some candidates count a lease from when they first see it, so both are asked all along.
+    for (Deadline end = Deadline.after(EXPIRY); !end.hasPassed(); ) {
+      boolean farKnows = election.namesNobody(far);
+      boolean nearKnows = election.namesNobody(near);
+      if (farKnows && nearKnows && !ObservedElection.leads(term, NOTICE)) {
+        return true;
       }
-    } catch (StorageException e) {
-      registry.mustBeAllowed("leader", near, e);
+      LockSupport.parkNanos(NOTICE.toNanos());
     }
+    earlier.close();
+    return false;
   }
 
-  private void resign(Term term) throws StorageException {
-    ObservedRegistry.timed(
-        "resign",
-        Duration.ofSeconds(5),
-        () -> {
-          term.leadership().resign();
-          return term;
-        });
-    if (leads(term, Duration.ZERO)) {
-      throw ObservedRegistry.broken("8.3", term.candidate().id() + " has resigned, and leads on");
-    }
-  }
-
-  private Term mustWin(Storage storage, Candidate candidate) {
-    Duration time = LEASE.multipliedBy(2);
-    return ObservedRegistry.patiently(
-        "8.2", "a campaign while nobody leads", time, () -> campaign(storage, candidate, time));
-  }
-
-  private Optional<Term> campaign(Storage storage, Candidate candidate, Duration timeout) {
-    try {
-      Optional<Term> won =
-          ObservedRegistry.timed(
-                  "campaign", timeout, () -> storage.election().campaign(candidate, timeout))
-              .map(leadership -> new Term(candidate, leadership));
-      won.ifPresent(this::mustLeadAlone);
-      return won;
-    } catch (StorageException e) {
-      registry.mustBeAllowed("campaign", storage, e);
-      return Optional.empty();
-    }
-  }
-
-  private void mustLeadAlone(Term won) {
-    terms.add(won);
-    for (Term other : terms) {
-      boolean differs = !other.candidate().equals(won.candidate());
-      if (differs && leads(other, NOTICE) && leads(won, Duration.ZERO)) {
-        throw ObservedRegistry.late(
-            "8.1", other.candidate().id() + " and " + won.candidate().id() + " lead at once");
+  /** A leader may lose its lease to the restart, or to a stalled machine, but not every time. */
+  private void mustRenewAgain(Term first) throws StorageException {
+    Term term = first;
+    for (int lost = 0; !ObservedElection.leads(term, LEASE); lost++) {
+      if (lost == 2) {
+        throw ObservedRegistry.late("8.2, 7.3", "since the restart, no leader keeps its lease");
       }
-    }
-  }
-
-  private static boolean leads(Term term, Duration after) {
-    try {
-      return !term.leadership().awaitEnd(after);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while watching " + term, e);
+      election.resign(term);
+      term = election.mustWin(far, FAR);
     }
   }
 }

@@ -21,6 +21,14 @@ record Exchange(int number, int of, int later) {
   /** While a feed waits, when there may be no exchange to disturb. */
   static final Exchange BETWEEN = new Exchange(-1, 0, 0);
 
+  /** Once the call has sent 64 KiB, whichever exchange that is in. */
+  static final Exchange MID_REQUEST = new Exchange(-2, 0, 0);
+
+  /** How many exchanges follow this one. */
+  int fromTheEnd() {
+    return of - number;
+  }
+
   /** All numbers up to a count; of too many the first, the last two, and others by chance. */
   static List<Integer> sample(int count, int most, Random random) {
     List<Integer> all = new ArrayList<>(IntStream.rangeClosed(1, count).boxed().toList());
@@ -32,7 +40,9 @@ record Exchange(int number, int of, int later) {
 
   @Override
   public String toString() {
-    if (number < 0) {
+    if (equals(MID_REQUEST)) {
+      return "the one that is under way after 64 KiB";
+    } else if (equals(BETWEEN)) {
       return "none; the connections are idle";
     }
     return number == 0

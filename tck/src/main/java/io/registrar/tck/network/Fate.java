@@ -4,7 +4,7 @@ import io.registrar.tck.fault.Direction;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** [Internal] The fourth list: what becomes of an exchange. */
+/** [Internal] The fourth list: the fault that is injected into an exchange. */
 public enum Fate {
   REQUEST_WAITS(
       Direction.TO_SERVER, Effect.WAITS, Aftermath.NONE, "the request waits, then arrives"),
@@ -78,7 +78,12 @@ public enum Fate {
       Direction.TO_CLIENT,
       Effect.WAITS,
       Aftermath.SILENCE,
-      "the request arrives, then all goes silent");
+      "the request arrives, then all goes silent"),
+  PEER_STOPS_READING(
+      Direction.TO_SERVER,
+      Effect.WAITS,
+      Aftermath.SILENCE,
+      "all goes silent, and the rest of the request is not read");
 
   /** What happens to the bytes that the fault hits. */
   enum Effect {

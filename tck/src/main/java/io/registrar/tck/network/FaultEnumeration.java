@@ -1,26 +1,27 @@
 package io.registrar.tck.network;
 
 import io.registrar.internal.Daemons;
+import io.registrar.tck.Faults;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.network.FaultTrial.Passed;
 import io.registrar.tck.network.FaultTrial.Result;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
 /**
- * [Internal] Tries the product of the five lists on a storage: its {@link Minimum} in any case, and
- * then more while the time lasts. Runs once.
+ * [Internal] Tries the product of the five lists on a storage: the minimum of its {@link TrialPlan}
+ * in any case, and then more while the time lasts. Runs once.
  */
 public final class FaultEnumeration {
   /** How often what is missing of the minimum is tried. */
@@ -30,7 +31,7 @@ public final class FaultEnumeration {
   private final long seed;
   private final Optional<Duration> time;
   private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("tck-trial"));
-  private final Set<Combination> injected = ConcurrentHashMap.newKeySet();
+  private final Optional<Faults.RestartableEngine> restartable;
   private final Trials trials;
   private final Lanes lanes;
 
@@ -40,6 +41,20 @@ public final class FaultEnumeration {
    * @param time after which no trial beyond the minimum begins; empty for the whole product
    */
   public FaultEnumeration(ProxiedEngine engine, long seed, Optional<Duration> time) {
+    this(engine, seed, time, Optional.empty());
+  }
+
+  /**
+   * Prepares a run.
+   *
+   * @param restartable if present, the same engine; then every trial restarts it, and else none
+   */
+  public FaultEnumeration(
+      ProxiedEngine engine,
+      long seed,
+      Optional<Duration> time,
+      Optional<Faults.RestartableEngine> restartable) {
+    this.restartable = restartable;
     this.engine = engine;
     this.seed = seed;
     this.time = time;
@@ -57,22 +72,22 @@ public final class FaultEnumeration {
     try {
       List<Combination> product = product(calls, faults);
       Optional<Deadline> end = time.map(Deadline::after);
-      Minimum minimum = new Minimum(product, new Random(seed));
-      reach(minimum);
-      int least = injected.size();
+      TrialPlan plan = new TrialPlan(product, new Random(seed));
+      reachMinimum(plan);
+      int least = plan.doneCount();
       BooleanSupplier lasts = () -> !end.map(Deadline::hasPassed).orElse(false);
       if (lasts.getAsBoolean()) {
-        lanes.run(CoveringOrder.of(product, new Random(seed)), lasts, it -> tryBeyond(minimum, it));
-        reach(minimum);
+        attempt(plan, plan.beyondMinimum(), lasts, 2);
+        reachMinimum(plan);
       }
-      if (injected.isEmpty() && !calls.stream().allMatch(SpiCall::mayBeLocal)) {
+      if (plan.doneCount() == 0 && !calls.stream().allMatch(SpiCall::mayBeLocal)) {
         throw new AssertionError(
             "no call went through the proxy; the detour of withConnection must lead to its address");
       }
       return String.format(
           Locale.ROOT,
           "%,d of %,d combinations (at least %,d)",
-          injected.size(),
+          plan.doneCount(),
           product.size(),
           least);
     } finally {
@@ -81,43 +96,62 @@ public final class FaultEnumeration {
   }
 
   private List<Combination> product(Set<SpiCall> calls, Set<Fate> faults) throws Exception {
-    Survey survey = new Survey(trials, faults, seed, time.isEmpty() ? Survey.ALL : Survey.SAMPLE);
+    boolean restarts = restartable.isPresent();
+    Set<StartState> states =
+        restarts
+            ? EnumSet.of(StartState.USUAL, StartState.RESTARTED, StartState.WAITING)
+            : EnumSet.complementOf(EnumSet.of(StartState.RESTARTED));
+    Survey survey =
+        new Survey(trials, states, faults, seed, time.isEmpty() ? Survey.ALL : Survey.SAMPLE);
     List<Callable<List<Combination>>> parts = new ArrayList<>();
     for (SpiCall call : calls) {
       survey.counted(call).forEach(state -> parts.add(() -> survey.combinations(call, state)));
     }
-    return lanes.together(parts).stream().flatMap(List::stream).filter(engine::allows).toList();
+    return lanes.together(parts).stream()
+        .flatMap(List::stream)
+        .filter(it -> engine.allows(it) && it.restartsTheEngine() == restarts)
+        .toList();
   }
 
-  private void reach(Minimum minimum) throws Exception {
-    List<Combination> missing = minimum.missing();
+  private void reachMinimum(TrialPlan plan) throws Exception {
+    List<Combination> missing = plan.missingFromMinimum();
     for (int round = 0; round < ROUNDS && !missing.isEmpty(); round++) {
-      lanes.run(missing, () -> true, it -> minimum.note(it, attempt(it)));
-      missing = minimum.missing();
+      attempt(plan, missing, () -> true, 1);
+      missing = plan.missingFromMinimum();
     }
     if (!missing.isEmpty()) {
       throw new MachineTooBusy(
           String.format(
               Locale.ROOT,
               "%,d trials reached their exchange, and %,d of the minimum did not in %d rounds, such as %s; repeat the test",
-              injected.size(),
+              plan.doneCount(),
               missing.size(),
               ROUNDS,
               missing.get(0)));
     }
   }
 
-  private void tryBeyond(Minimum minimum, Combination it) {
-    for (int attempt = 0; attempt < 2 && !injected.contains(it); attempt++) {
-      minimum.note(it, attempt(it));
+  /** A trial that misses its exchange gets this many tries, unless each would take a restart. */
+  private void attempt(TrialPlan plan, List<Combination> order, BooleanSupplier wanted, int tries)
+      throws Exception {
+    if (restartable.isPresent()) {
+      lanes.runWithRestarts(
+          restartable.get(),
+          order,
+          wanted,
+          (it, restart) -> plan.record(it, trials.attempt(it, Optional.of(restart))));
+      return;
     }
-  }
-
-  private Passed attempt(Combination it) {
-    Passed passed = trials.attempt(it);
-    if (passed.result() == Result.INJECTED) {
-      injected.add(it);
-    }
-    return passed;
+    lanes.run(
+        order,
+        wanted,
+        it -> {
+          boolean injected = false;
+          for (int tried = 0; tried < tries && !injected; tried++) {
+            Passed passed = trials.attempt(it);
+            plan.record(it, passed);
+            injected = passed.result() == Result.INJECTED;
+          }
+        });
   }
 }

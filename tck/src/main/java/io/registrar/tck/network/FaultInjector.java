@@ -44,15 +44,36 @@ final class FaultInjector {
   final CompletableFuture<Boolean> landed = new CompletableFuture<>();
 
   private final Exchange exchange;
+  private final int targetRequest;
   private final Map<Object, Run> runs = new HashMap<>();
   private boolean armed;
   private int count;
+  private int requests;
+  private long sentBytes;
   private int injectedAt;
   private @Nullable Object targeted;
 
   FaultInjector(Exchange exchange, Fate fault) {
+    this(exchange, 0, fault);
+  }
+
+  private FaultInjector(Exchange exchange, int targetRequest, Fate fault) {
     this.exchange = exchange;
+    this.targetRequest = targetRequest;
     this.fault = fault;
+  }
+
+  /**
+   * Aims at a whole request, counted from 1. The exchanges of a large one differ from run to run,
+   * because they depend on how the network divides its bytes.
+   */
+  static FaultInjector atRequest(int number, Fate fault) {
+    return new FaultInjector(Exchange.NONE, number, fault);
+  }
+
+  /** How often a client has begun to send. */
+  synchronized int requests() {
+    return requests;
   }
 
   synchronized void arm() {
@@ -86,6 +107,9 @@ final class FaultInjector {
       return Action.PASS;
     }
     boolean request = direction == Direction.TO_SERVER;
+    if (request && isTheTargetOfItsBytes(connection, bytes)) {
+      targeted = connection;
+    }
     if (begins(connection, direction, bytes)) {
       count++;
       boolean second =
@@ -106,6 +130,18 @@ final class FaultInjector {
     }
     injectedAt = count;
     return Action.INJECT;
+  }
+
+  /** Counts the bytes of a request, for the two targets that have no exchange's number. */
+  private boolean isTheTargetOfItsBytes(Object connection, int bytes) {
+    Run run = runs.get(connection);
+    boolean first = run == null || run.direction() != Direction.TO_SERVER;
+    requests += first ? 1 : 0;
+    sentBytes += bytes;
+    return injectedAt == 0
+        && (exchange.equals(Exchange.MID_REQUEST)
+            ? sentBytes > STREAM_BYTES
+            : first && requests == targetRequest);
   }
 
   private boolean begins(Object connection, Direction direction, int bytes) {

@@ -27,7 +27,12 @@ final class FaultProxy implements AutoCloseable {
     this.errors = errors;
     this.engine = engine;
     this.injector = injector;
-    listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    listener = new ServerSocket();
+    if (injector.fault == Fate.PEER_STOPS_READING) {
+      // The kernel would let this buffer grow until it holds a whole batch.
+      listener.setReceiveBufferSize(2 * FaultInjector.STREAM_BYTES);
+    }
+    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
     Daemons.start("proxy-" + listener.getLocalPort(), this::accept);
   }
 

@@ -6,6 +6,7 @@ import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.history.Finding;
 import io.registrar.tck.history.ObservedRegistry;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 
@@ -41,8 +42,14 @@ final class FaultTrial {
   private final FaultInjector injector;
   private final ExecutorService threads;
   private final TrialScript script;
+  private final Optional<SharedRestart> restart;
 
-  FaultTrial(Combination combination, Stage stage, ExecutorService threads) {
+  FaultTrial(
+      Combination combination,
+      Stage stage,
+      ExecutorService threads,
+      Optional<SharedRestart> restart) {
+    this.restart = restart;
     this.combination = combination;
     this.stage = stage;
     this.proxy = stage.proxy;
@@ -50,7 +57,7 @@ final class FaultTrial {
     this.threads = threads;
     this.script =
         combination.call().isOfAnElection()
-            ? new ElectionScript(stage.registry, combination, stage.far(), stage.near(), injector)
+            ? new ElectionScript(stage, combination)
             : new RecordScript(stage, combination);
   }
 
@@ -86,7 +93,7 @@ final class FaultTrial {
     }
     MachineLoad load = MachineLoad.watch();
     Deadline early = Deadline.after(script.timeout().dividedBy(2));
-    Part call = beginTheCall();
+    Part call = restart.isPresent() ? beginAroundARestart(restart.get()) : beginTheCall();
     // A call that ends so soon has not missed its exchange for want of time.
     boolean endedEarly = !early.hasPassed();
     boolean follows = combination.interference().followsTheCall();
@@ -107,7 +114,7 @@ final class FaultTrial {
     }
     call.mustEnd("the call");
     int exchanges = injector.count();
-    boolean injected = injector.disarm();
+    boolean injected = injector.disarm() || combination.state() == StartState.RESTARTED;
     if (injected && follows) {
       other = start(script::interfere);
       // It may wait for a lock that the held request's connection has.
@@ -131,6 +138,17 @@ final class FaultTrial {
     start(script::verify).mustEnd("a call after the fault");
     Result result = injected && proxy.hasDoneItsPart() ? Result.INJECTED : Result.MISSED;
     return new Passed(starved ? Result.STARVED : result, exchanges);
+  }
+
+  private Part beginAroundARestart(SharedRestart shared) throws Exception {
+    shared.awaitAllPrepared();
+    if (combination.state() == StartState.RESTARTED) {
+      shared.awaitRestart();
+      return beginTheCall();
+    }
+    Part call = beginTheCall();
+    shared.awaitRestart();
+    return call;
   }
 
   /** Returns when the call stands at its fault, or has ended. */

@@ -14,6 +14,7 @@ enum Interference {
   MANY_COMMITS("another session acquires, and commits many times"),
   FORGETS("another session commits, and the engine forgets the earlier versions"),
   CLOSED("the storage is closed"),
+  ENGINE_RESTARTS("the engine is killed and started again"),
   THEN_RIVAL_ACQUIRES("after the call, another acquires"),
   THEN_RIVAL_COMMITS("after the call, another session acquires and commits"),
   THEN_GOES_ON("after the call, its caller tries again");

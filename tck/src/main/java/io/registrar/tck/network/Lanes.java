@@ -1,6 +1,8 @@
 package io.registrar.tck.network;
 
+import io.registrar.tck.Faults;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -8,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -24,7 +27,10 @@ record Lanes(ExecutorService threads, Trials trials) {
     Queue<Combination> quick = new ConcurrentLinkedQueue<>();
     Queue<Combination> alone = new ConcurrentLinkedQueue<>();
     for (Combination it : order) {
-      boolean waits = it.fault().cutsOff() || it.state().followsAnUnknownOutcome();
+      boolean waits =
+          it.fault().cutsOff()
+              || it.state().followsAnUnknownOutcome()
+              || it.state() == StartState.EXPIRED;
       (it.interference() == Interference.FORGETS ? alone : waits ? waiting : quick).add(it);
     }
     List<Callable<Boolean>> lanes = new ArrayList<>();
@@ -37,6 +43,35 @@ record Lanes(ExecutorService threads, Trials trials) {
     // An engine may forget for all its registries at once, which another trial would not expect.
     drain(alone, wanted, trial);
     trials.mustHavePassed();
+  }
+
+  /** As {@link #run}, for trials that restart the engine: each group shares one restart. */
+  void runWithRestarts(
+      Faults.RestartableEngine engine,
+      List<Combination> order,
+      BooleanSupplier wanted,
+      BiConsumer<Combination, SharedRestart> trial)
+      throws Exception {
+    // A group takes as long as its slowest trial, so those that wait for a lease stay together.
+    List<Combination> sorted = new ArrayList<>(order);
+    sorted.sort(Comparator.comparing(it -> !it.call().isOfAnElection()));
+    for (int from = 0; from < sorted.size() && wanted.getAsBoolean(); from += LANES) {
+      List<Combination> group = sorted.subList(from, Math.min(sorted.size(), from + LANES));
+      SharedRestart restart = new SharedRestart(engine, group.size());
+      List<Callable<Boolean>> lanes = new ArrayList<>();
+      for (Combination it : group) {
+        lanes.add(
+            () -> {
+              try {
+                trial.accept(it, restart);
+                return true;
+              } finally {
+                restart.leave();
+              }
+            });
+      }
+      together(lanes);
+    }
   }
 
   /** Waits for all, so that nobody still uses a registry when the test is over. */

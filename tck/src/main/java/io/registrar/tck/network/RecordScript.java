@@ -8,6 +8,7 @@ import io.registrar.spi.Storage;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.tck.history.BatchKind;
+import io.registrar.tck.history.EveryCall;
 import io.registrar.tck.history.ObservedFeed;
 import io.registrar.tck.history.ObservedRegistry;
 import io.registrar.tck.history.ObservedSession;
@@ -51,6 +52,10 @@ final class RecordScript implements TrialScript {
     if (call != SpiCall.OPEN) {
       stage.far();
     }
+    if (combination.restartsTheEngine() && call != SpiCall.OPEN) {
+      // The storage now relies on whatever it loads into the engine at the first use of a call.
+      EveryCall.mustSucceed(registry, stage.far(), LONG_TIMEOUT);
+    }
     if (call == SpiCall.FIRST_ACQUIRE) {
       return true;
     }
@@ -58,7 +63,7 @@ final class RecordScript implements TrialScript {
     if (combination.state().followsAnUnknownOutcome()) {
       ObservedSession inDoubt = writers.lead(stage.far(), Floor.NONE);
       inDoubt.commit(BatchKind.SMALL, LONG_TIMEOUT);
-      if (!stage.leaveInDoubt(inDoubt)) {
+      if (!stage.leaveInDoubt(inDoubt, combination.state().sizeInDoubt())) {
         return false;
       }
       // Shows the outcome, and lets the storage connect again.
@@ -125,6 +130,12 @@ final class RecordScript implements TrialScript {
 
   @Override
   public Duration timeout() {
+    if (combination.interference() == Interference.ENGINE_RESTARTS && feed == null) {
+      return LONG_TIMEOUT;
+    } else if (call == SpiCall.COMMIT_FULL) {
+      // The backend must have time to encode the batch before it can block in sending it.
+      return SHORT_TIMEOUT.multipliedBy(3);
+    }
     // Long enough to connect again and resolve a lost reply, where that is possible.
     return combination.fault().cutsOff()
         ? SHORT_TIMEOUT
@@ -174,7 +185,7 @@ final class RecordScript implements TrialScript {
   @Override
   public void interfere() throws Exception {
     switch (combination.interference()) {
-      case NOTHING -> {}
+      case NOTHING, ENGINE_RESTARTS -> {}
       case HOLDER_COMMITS -> writers.commitAsHolder();
       case RIVAL_ACQUIRES, THEN_RIVAL_ACQUIRES -> writers.leadNear();
       case RIVAL_COMMITS, THEN_RIVAL_COMMITS -> {
@@ -232,6 +243,9 @@ final class RecordScript implements TrialScript {
     if (call == SpiCall.OPEN) {
       // What a disturbed open has left half made may still be good enough to read.
       writers.lead(far, Floor.NONE).commit(BatchKind.SMALL, LONG_TIMEOUT);
+    }
+    if (combination.restartsTheEngine()) {
+      EveryCall.mustSucceed(registry, far, LONG_TIMEOUT);
     }
     writers.leadNear();
     writers.commitNear(BatchKind.SMALL);

@@ -15,6 +15,7 @@ public enum SpiCall {
   COMMIT_AFTER_FLOOR("the first commit after an acquire with a floor"),
   COMMIT_MANY_KEYS("a commit of many keys"),
   COMMIT_LARGE_VALUES("a commit of large values"),
+  COMMIT_FULL("a commit as large as the limits allow"),
   CONFIRM("a confirm"),
   CONFIRM_FENCED("a confirm of a session that has been replaced"),
   READ_PAGES("a read and its pages"),
@@ -42,6 +43,15 @@ public enum SpiCall {
     return EnumSet.range(this, last);
   }
 
+  static SpiCall commitOf(BatchKind size) {
+    return switch (size) {
+      case SMALL -> COMMIT;
+      case MANY_KEYS -> COMMIT_MANY_KEYS;
+      case LARGE_VALUES -> COMMIT_LARGE_VALUES;
+      case FULL -> COMMIT_FULL;
+    };
+  }
+
   boolean isOfAnElection() {
     return CAMPAIGN.to(RESIGN).contains(this);
   }
@@ -64,7 +74,7 @@ public enum SpiCall {
   }
 
   boolean isACommit() {
-    return COMMIT.to(COMMIT_LARGE_VALUES).contains(this);
+    return COMMIT.to(COMMIT_FULL).contains(this);
   }
 
   /** The size of what it writes or reads. */
@@ -73,6 +83,7 @@ public enum SpiCall {
       case ACQUIRE_PAGES, COMMIT_MANY_KEYS, READ_PAGES, FEED_LARGE, MERGED_LARGE ->
           BatchKind.MANY_KEYS;
       case COMMIT_LARGE_VALUES, READ_LARGE_VALUES -> BatchKind.LARGE_VALUES;
+      case COMMIT_FULL -> BatchKind.FULL;
       default -> BatchKind.SMALL;
     };
   }

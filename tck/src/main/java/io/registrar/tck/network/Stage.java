@@ -32,6 +32,7 @@ final class Stage implements AutoCloseable {
   /** Stands before the other, and makes a commit's outcome unknown before the call. */
   private final @Nullable FaultProxy doubtProxy;
 
+  private volatile @Nullable CutOffLeader cutOffLeader;
   private final Deque<Storage> opened = new ConcurrentLinkedDeque<>();
   private final AtomicReference<@Nullable Storage> near = new AtomicReference<>();
   private final AtomicReference<@Nullable Storage> far = new AtomicReference<>();
@@ -39,7 +40,7 @@ final class Stage implements AutoCloseable {
   /**
    * Starts the proxies.
    *
-   * @param decisive the exchange at which a small commit takes effect
+   * @param decisive the request at which the commit that is left in doubt takes effect
    */
   Stage(ProxiedEngine engine, StorageTarget target, Combination it, int decisive)
       throws IOException {
@@ -48,9 +49,8 @@ final class Stage implements AutoCloseable {
     proxy =
         new FaultProxy(
             engine.address(), new FaultInjector(it.exchange(), it.fault()), engine.errors());
-    boolean arrives = it.state() == StartState.UNKNOWN_ARRIVED;
-    Fate fault = arrives ? Fate.REPLY_LOST_IN_AN_OUTAGE : Fate.LATE_IN_AN_OUTAGE;
-    FaultInjector doubt = new FaultInjector(new Exchange(decisive, decisive, 0), fault);
+    Fate fault = it.state().holdsARequest() ? Fate.LATE_IN_AN_OUTAGE : Fate.REPLY_LOST_IN_AN_OUTAGE;
+    FaultInjector doubt = FaultInjector.atRequest(decisive, fault);
     doubtProxy =
         it.state().followsAnUnknownOutcome()
             ? new FaultProxy(proxy.address(), doubt, engine.errors())
@@ -82,15 +82,26 @@ final class Stage implements AutoCloseable {
   }
 
   /** Has a session of the far storage commit into an outage; answers whether that has ended it. */
-  boolean leaveInDoubt(ObservedSession session) {
+  boolean leaveInDoubt(ObservedSession session, BatchKind size) {
     if (doubtProxy != null) {
       doubtProxy.injector.resumed.complete(true);
       doubtProxy.injector.arm();
-      session.commit(BatchKind.SMALL, TrialScript.SHORT_TIMEOUT);
+      session.commit(size, TrialScript.SHORT_TIMEOUT.multipliedBy(size == BatchKind.SMALL ? 1 : 2));
       doubtProxy.injector.disarm();
       doubtProxy.heal();
     }
     return session.hasEnded();
+  }
+
+  /** Opens the third storage, which is closed with the others. */
+  CutOffLeader openCutOffLeader() throws IOException {
+    try {
+      CutOffLeader leader = CutOffLeader.open(engine, target);
+      cutOffLeader = leader;
+      return leader;
+    } catch (StorageException e) {
+      throw mayNotFail(e);
+    }
   }
 
   /** Lets the held requests arrive. */
@@ -115,6 +126,10 @@ final class Stage implements AutoCloseable {
         first.releaseAll();
       }
       opened.forEach(Storage::close);
+      CutOffLeader third = cutOffLeader;
+      if (third != null) {
+        third.close();
+      }
     }
   }
 

@@ -13,32 +13,40 @@ import java.util.Set;
  *
  * @param most how many exchanges of a call are taken; of those after a fault, half as many
  */
-record Survey(Trials trials, Set<Fate> faults, long seed, int most) {
+record Survey(Trials trials, Set<StartState> states, Set<Fate> faults, long seed, int most) {
   static final int SAMPLE = 8;
   static final int ALL = Integer.MAX_VALUE;
 
   private static final int ATTEMPTS = 3;
 
-  /** The states in which this call is counted; each other one takes the usual count. */
+  /** The states in which this call is counted; each other one takes the count of one of these. */
   List<StartState> counted(SpiCall call) {
-    return List.of(StartState.values()).stream()
-        .filter(
-            it ->
-                it.fits(call)
-                    && (it == StartState.USUAL || most == ALL || it.changesExchangesOf(call)))
+    return states.stream()
+        .filter(it -> it.fits(call))
+        .map(it -> countedAs(call, it))
+        .distinct()
         .toList();
   }
 
+  /** The combinations of this state, and of those that take its count. */
   List<Combination> combinations(SpiCall call, StartState state) {
+    if (call == SpiCall.COMMIT_FULL) {
+      return List.of(Combination.unreadRequest());
+    }
     int count = count(Combination.withoutFault(call, state));
     Random random = new Random(seed + call.ordinal());
     List<Integer> later = Exchange.sample(recovery(call, state, count), most / 2, random);
     List<Integer> numbers = Exchange.sample(count, most, random);
-    List<StartState> apart = counted(call);
+
     List<Combination> all = new ArrayList<>();
-    for (StartState each : StartState.values()) {
-      boolean alike = state == StartState.USUAL && each.fits(call) && !apart.contains(each);
-      for (Fate fault : each == state || alike ? faults : Set.<Fate>of()) {
+    for (StartState each : states) {
+      if (!each.fits(call) || countedAs(call, each) != state) {
+        continue;
+      } else if (each == StartState.RESTARTED) {
+        all.add(Combination.afterARestart(call));
+        continue;
+      }
+      for (Fate fault : faults) {
         List<Exchange> exchanges = new ArrayList<>();
         for (int second : fault.hasASecondPart() ? later : List.of(0)) {
           numbers.forEach(number -> exchanges.add(new Exchange(number, count, second)));
@@ -51,7 +59,13 @@ record Survey(Trials trials, Set<Fate> faults, long seed, int most) {
         }
       }
     }
-    return all.stream().filter(Combination::makesSense).toList();
+    return all.stream()
+        .filter(it -> it.state() == StartState.RESTARTED || it.makesSense())
+        .toList();
+  }
+
+  private StartState countedAs(SpiCall call, StartState state) {
+    return most == ALL && state != StartState.RESTARTED ? state : state.countedAs(call);
   }
 
   /** How many exchanges follow a fault. */

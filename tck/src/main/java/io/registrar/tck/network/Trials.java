@@ -2,12 +2,17 @@ package io.registrar.tck.network;
 
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.internal.MachineLoad;
+import io.registrar.tck.history.BatchKind;
 import io.registrar.tck.network.FaultTrial.Passed;
 import io.registrar.tck.network.FaultTrial.Result;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -18,10 +23,7 @@ final class Trials {
   private final ExecutorService threads;
   private final AtomicInteger registries = new AtomicInteger();
   private final AtomicReference<@Nullable AssertionError> failure = new AtomicReference<>();
-  private int exchangesOfACommit;
-
-  /** How many exchanges of a small commit follow the one at which it takes effect. */
-  private volatile int afterTheEffect;
+  private final Map<BatchKind, DoubtSearch> searches = new ConcurrentHashMap<>();
 
   Trials(ProxiedEngine engine, long seed, ExecutorService threads) {
     this.engine = engine;
@@ -30,8 +32,17 @@ final class Trials {
   }
 
   Passed attempt(Combination it) {
+    return attempt(it, Optional.empty());
+  }
+
+  /** The restart is present if the combination has one. */
+  Passed attempt(Combination it, Optional<SharedRestart> restart) {
     MachineLoad load = MachineLoad.watch();
-    Passed passed = it.state().followsAnUnknownOutcome() ? afterADoubt(it) : attempt(it, 0);
+    IntFunction<Passed> trial = decisive -> play(it, decisive, restart, injector -> {});
+    Passed passed =
+        it.state().followsAnUnknownOutcome()
+            ? searchFor(it.state().sizeInDoubt()).run(trial)
+            : trial.apply(0);
 
     return passed.result() != Result.UNPREPARED || load.starvation().isEmpty()
         ? passed
@@ -49,33 +60,28 @@ final class Trials {
     }
   }
 
-  /**
-   * Searches for the exchange at which an outage leaves a commit in doubt, from the last one back.
-   */
-  private Passed afterADoubt(Combination it) {
-    int count = exchangesOfACommit();
-    int first = afterTheEffect;
-    Passed passed = new Passed(Result.UNPREPARED, 0);
-    for (int n = 0; n < count && passed.result() == Result.UNPREPARED; n++) {
-      int after = (first + n) % count;
-      passed = attempt(it, count - after);
-      afterTheEffect = passed.result() == Result.UNPREPARED ? first : after;
-    }
-    return passed;
+  private DoubtSearch searchFor(BatchKind size) {
+    return searches.computeIfAbsent(
+        size, any -> new DoubtSearch(() -> requestsOf(SpiCall.commitOf(size))));
   }
 
-  private synchronized int exchangesOfACommit() {
-    if (exchangesOfACommit == 0) {
-      exchangesOfACommit =
-          attempt(Combination.withoutFault(SpiCall.COMMIT, StartState.USUAL)).exchanges();
-    }
-    return exchangesOfACommit;
+  private int requestsOf(SpiCall commit) {
+    AtomicInteger requests = new AtomicInteger();
+    Combination it = Combination.withoutFault(commit, StartState.USUAL);
+    play(it, 0, Optional.empty(), injector -> requests.set(injector.requests()));
+    return requests.get();
   }
 
-  private Passed attempt(Combination it, int decisive) {
+  private Passed play(
+      Combination it,
+      int decisive,
+      Optional<SharedRestart> restart,
+      Consumer<FaultInjector> afterwards) {
     MachineLoad load = MachineLoad.watch();
     try (Stage stage = new Stage(engine, registryFor(it), it, decisive)) {
-      return new FaultTrial(it, stage, threads).play();
+      Passed passed = new FaultTrial(it, stage, threads, restart).play();
+      afterwards.accept(stage.proxy.injector);
+      return passed;
     } catch (Exception | AssertionError e) {
       Optional<String> excuse = load.excuse(e);
       if (excuse.isPresent()) {

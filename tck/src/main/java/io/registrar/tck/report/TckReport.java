@@ -38,6 +38,9 @@ public record TckReport(
   /** Why a test is not applicable that needs the kit's proxy in front of the engine. */
   public static final String NO_CONNECTION = "the backend offers no connection to cut";
 
+  /** Why the test that restarts the engine is not applicable. */
+  public static final String NO_RESTART = "the backend offers no engine to restart";
+
   /** The fact that says whether requests were answered with errors although they took effect. */
   public static final String ERROR_REPLIES = "errors after the effect";
 
@@ -91,6 +94,7 @@ public record TckReport(
             : "";
     return withoutProxy()
         + errors
+        + withoutRestart()
         + durable
         + verdict
         + (excluded > 0 ? " " + excluded + " were excluded." : "");
@@ -107,6 +111,19 @@ public record TckReport(
         ? "Not tested: lost, late and cut-off requests and replies ("
             + skipped
             + " tests need the kit's proxy). "
+        : "";
+  }
+
+  /** The engine of a storage that is not shared dies with its process, which other tests kill. */
+  private String withoutRestart() {
+    boolean skipped =
+        results.stream()
+            .anyMatch(
+                result ->
+                    result.verdict() == Verdict.NOT_APPLICABLE
+                        && result.detail().endsWith(NO_RESTART));
+    return skipped && facts.getOrDefault("capabilities", "").contains("SHARED")
+        ? "Not tested: a restart of the engine (the kit needs Faults.withRestart). "
         : "";
   }
 

@@ -45,6 +45,15 @@ class FaultInjectorTest {
     assertThat(exchange(twice, "b")).containsExactly(Action.PASS, Action.LOSE);
   }
 
+  @Test
+  void aLargeRequestCountsOnceAmongWholeRequests() {
+    FaultInjector injector = FaultInjector.atRequest(2, Fate.LATE_IN_AN_OUTAGE);
+    injector.arm();
+    assertThat(injector.decide("a", TO_SERVER, FaultInjector.STREAM_BYTES)).isEqualTo(Action.PASS);
+    assertThat(exchange(injector, "a")).containsExactly(Action.PASS, Action.PASS);
+    assertThat(injector.decide("a", TO_SERVER, 1)).isEqualTo(Action.INJECT);
+  }
+
   private static FaultInjector armed(int number, int later, Fate fault) {
     FaultInjector injector = new FaultInjector(new Exchange(number, number, later), fault);
     injector.arm();

@@ -1,0 +1,82 @@
+package io.registrar.tck.network;
+
+import io.registrar.tck.history.BatchKind;
+
+/**
+ * A race is a combination that shows a known kind of mistake which its neighbours hide: one
+ * exchange of a call meets the event that is most likely to harm it. A sample would seldom find
+ * these, so every test tries all of its races.
+ */
+final class Races {
+  private Races() {}
+
+  static boolean include(Combination it) {
+    if (it.restartsTheEngine()) {
+      return withARestart(it);
+    } else if (it.call().isOfAnElection()) {
+      return inAnElection(it);
+    } else if (it.state() == StartState.USUAL) {
+      return inTheUsualState(it);
+    } else if (it.state() == StartState.WAITING) {
+      boolean cut = it.fault() == Fate.REPLY_LOST || it.exchange().equals(Exchange.BETWEEN);
+      return cut && it.interference() == Interference.HOLDER_COMMITS;
+    } else if (it.state() == StartState.NEVER_OPENED) {
+      return pausedFor(it, Interference.RIVAL_COMMITS);
+    } else if (it.call() == SpiCall.SESSION_CLOSE) {
+      return it.state().followsAnUnknownOutcome() && pausedFor(it, Interference.RIVAL_ACQUIRES);
+    }
+    // An acquire may clean up after a large commit, so it must run to its end, without a rival.
+    return it.state().followsALargeCommit()
+        && it.exchange().number() == 1
+        && pausedFor(it, Interference.HOLDER_COMMITS);
+  }
+
+  private static boolean inTheUsualState(Combination it) {
+    Fate fault = it.fault();
+    boolean pausedOrLost =
+        fault == Fate.REQUEST_WAITS || fault == Fate.REQUEST_LOST || fault == Fate.REPLY_LOST;
+    boolean besideARival = pausedOrLost && it.interference() == Interference.RIVAL_COMMITS;
+    // A rival ends the session, and so hides what the call does when it carries on.
+    boolean alone =
+        it.interference() == Interference.NOTHING
+            && (fault.aftermath == Fate.Aftermath.ERROR || fault == Fate.REQUEST_LATE);
+    boolean forgotten = fault == Fate.REPLY_LOST && it.interference() == Interference.FORGETS;
+    return switch (it.call()) {
+      case COMMIT -> besideARival || alone || forgotten;
+      case ACQUIRE -> besideARival || alone;
+      case FIRST_ACQUIRE, CONFIRM -> besideARival;
+      default ->
+          it.call().size() == BatchKind.MANY_KEYS
+              && !it.call().isACommit()
+              && it.exchange().number() > 1
+              && pausedFor(it, Interference.FORGETS);
+    };
+  }
+
+  /**
+   * The other calls wait for a lease to run out, so only their last exchange, a write, is raced.
+   */
+  private static boolean inAnElection(Combination it) {
+    boolean afterALeader = it.state().followsALeader();
+    boolean wanted =
+        it.call() == SpiCall.CAMPAIGN
+            ? afterALeader || it.state() == StartState.USUAL
+            : afterALeader && it.exchange().fromTheEnd() == 0;
+    return wanted && pausedFor(it, Interference.RIVAL_ACQUIRES);
+  }
+
+  /**
+   * Every call follows a restart, and goes on at an engine that has forgotten its first exchange. A
+   * commit also loses each of its replies to a restart.
+   */
+  private static boolean withARestart(Combination it) {
+    return it.state() == StartState.RESTARTED
+        || (it.call() == SpiCall.COMMIT
+            ? it.fault() == Fate.REPLY_LOST
+            : it.fault() == Fate.REPLY_WAITS && it.exchange().number() == 1);
+  }
+
+  private static boolean pausedFor(Combination it, Interference interference) {
+    return it.fault() == Fate.REQUEST_WAITS && it.interference() == interference;
+  }
+}

@@ -1,0 +1,156 @@
+package io.registrar.tck.network;
+
+import io.registrar.tck.network.FaultTrial.Passed;
+import io.registrar.tck.network.FaultTrial.Result;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Chooses the trials of one test. Each trial covers some goals. The goals of the minimum are every
+ * call, state, fault and interference, and every one of the {@link Races}; a test counts only if it
+ * covers them all. While time is left, pairs and then triples of the lists follow. Thread-safe.
+ */
+final class TrialPlan {
+  /** After so many misses on a calm machine, the call is taken not to have that exchange. */
+  private static final int MISSES = 2;
+
+  /** A combination has one item each of the calls, states, faults and interferences. */
+  private static final int ITEMS = 4;
+
+  /** The goals beyond the minimum, with the most valuable first. The last is the whole product. */
+  private static final List<Function<Combination, List<Object>>> FURTHER_GOALS =
+      List.of(
+          it ->
+              List.of(
+                  List.of(it.fault(), it.interference()),
+                  List.of(it.call(), it.exchange().number()),
+                  List.of(it.call(), it.state()),
+                  List.of(it.state(), it.fault()),
+                  List.of(it.state(), it.interference())),
+          it -> List.of(List.of(it.exchange().fromTheEnd(), it.fault(), it.interference())),
+          it -> List.of(List.of(it.call(), it.exchange(), it.fault())),
+          it -> List.of(List.of(it.call(), it.exchange().number(), it.interference())),
+          List::of);
+
+  private final List<Combination> shuffled;
+
+  /** The combinations that may still serve the minimum, with the preferred ones first. */
+  private final List<Combination> candidates;
+
+  private final Set<Object> covered = new HashSet<>();
+  private final Set<Combination> done = new HashSet<>();
+
+  /** These must be repeated themselves, or load would hide a storage that is late. */
+  private final Set<Combination> failedUnderLoad = new HashSet<>();
+
+  private final Set<Combination> missed = new HashSet<>();
+  private final Map<Object, Integer> misses = new HashMap<>();
+
+  TrialPlan(List<Combination> product, Random random) {
+    shuffled = new ArrayList<>(product);
+    Collections.shuffle(shuffled, random);
+    candidates = new ArrayList<>(shuffled);
+  }
+
+  /** A few trials that would cover what the minimum still lacks; none once it is reached. */
+  synchronized List<Combination> missingFromMinimum() {
+    if (!missed.isEmpty()) {
+      // An early exchange is hard to miss.
+      candidates.sort(
+          Comparator.<Combination, Boolean>comparing(missed::contains)
+              .thenComparing(it -> it.exchange().number())
+              .thenComparing(it -> it.fault().cutsOff()));
+    }
+    List<Combination> chosen = new ArrayList<>(failedUnderLoad);
+    candidates.stream()
+        .filter(it -> Races.include(it) && !done.contains(it) && !failedUnderLoad.contains(it))
+        .forEach(chosen::add);
+    Set<Object> planned = new HashSet<>(covered);
+    chosen.forEach(it -> planned.addAll(items(it)));
+    for (int wanted = ITEMS; wanted > 0; wanted--) {
+      for (Combination it : candidates) {
+        long gained = items(it).stream().filter(item -> !planned.contains(item)).count();
+        if (gained >= wanted && (wanted == 1 || !repeatsASlowItem(it, planned))) {
+          chosen.add(it);
+          planned.addAll(items(it));
+        }
+      }
+    }
+    return chosen;
+  }
+
+  /** All trials that are not done, ordered so that a run which is cut short covers the most. */
+  synchronized List<Combination> beyondMinimum() {
+    Set<Combination> ordered = new LinkedHashSet<>(done);
+    for (Function<Combination, List<Object>> goals : FURTHER_GOALS) {
+      Set<Object> planned = new HashSet<>();
+      ordered.forEach(it -> planned.addAll(goals.apply(it)));
+      for (Combination it : shuffled) {
+        if (planned.addAll(goals.apply(it))) {
+          ordered.add(it);
+        }
+      }
+    }
+    return ordered.stream().skip(done.size()).toList();
+  }
+
+  /** The number of combinations whose fault was injected as planned. */
+  synchronized int doneCount() {
+    return done.size();
+  }
+
+  synchronized void record(Combination it, Passed passed) {
+    if (passed.result() == Result.EXCUSED) {
+      failedUnderLoad.add(it);
+      return;
+    }
+    failedUnderLoad.remove(it);
+    if (passed.result() == Result.INJECTED) {
+      done.add(it);
+      covered.addAll(items(it));
+      return;
+    }
+    if (passed.result() == Result.MISSED && it.state() == StartState.CONNECTIONS_CUT) {
+      // That state is a fault by itself, and a call may spend all its time on connecting again.
+      covered.add(it.state());
+    }
+    missed.add(it);
+    if (passed.result() != Result.STARVED) {
+      // Background traffic may have added exchanges to the count that do not come again.
+      Object place = passed.exchanges() == 0 ? callInState(it) : exchangeOf(it);
+      if (misses.merge(place, 1, Integer::sum) == MISSES) {
+        candidates.removeIf(
+            other -> place.equals(callInState(other)) || place.equals(exchangeOf(other)));
+      }
+    }
+  }
+
+  private static List<Object> items(Combination it) {
+    return List.of(it.call(), it.state(), it.fault(), it.interference());
+  }
+
+  /** An unusual state takes seconds to prepare, and an engine forgets for one trial at a time. */
+  private static boolean repeatsASlowItem(Combination it, Set<Object> planned) {
+    return (it.state() != StartState.USUAL && planned.contains(it.state()))
+        || (it.interference() == Interference.FORGETS && planned.contains(it.interference()));
+  }
+
+  private static Object callInState(Combination it) {
+    return List.of(it.call(), it.state());
+  }
+
+  private static Object exchangeOf(Combination it) {
+    Fate fault = it.fault();
+    boolean error = fault.aftermath == Fate.Aftermath.ERROR;
+    return List.of(callInState(it), it.exchange().number(), fault.direction, error);
+  }
+}

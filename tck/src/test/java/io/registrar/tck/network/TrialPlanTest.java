@@ -1,0 +1,135 @@
+package io.registrar.tck.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.tck.network.FaultTrial.Passed;
+import io.registrar.tck.network.FaultTrial.Result;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class TrialPlanTest {
+  private static final Set<SpiCall> CALLS = SpiCall.COMMIT.to(SpiCall.COMMIT_LARGE_VALUES);
+  private static final Set<Fate> FAULTS = Fate.REQUEST_WAITS.to(Fate.SILENT_AFTER);
+  private static final Set<Interference> INTERFERENCES =
+      EnumSet.complementOf(EnumSet.of(Interference.ENGINE_RESTARTS));
+
+  private final TrialPlan plan = new TrialPlan(product(), new Random(1));
+
+  @Test
+  void fewTrialsCoverEveryItemOfEveryList() {
+    List<Combination> least = plan.missingFromMinimum();
+
+    assertThat(least).hasSizeLessThan(55);
+    assertThat(least).extracting(Combination::call).containsAll(CALLS);
+    assertThat(least).extracting(Combination::fault).containsAll(FAULTS);
+    assertThat(least).extracting(Combination::interference).containsAll(INTERFERENCES);
+    assertThat(least)
+        .extracting(Combination::state)
+        .contains(StartState.CONNECTIONS_CUT, StartState.UNKNOWN_ARRIVED);
+
+    least.forEach(it -> plan.record(it, new Passed(Result.INJECTED, 3)));
+    assertThat(plan.missingFromMinimum()).isEmpty();
+  }
+
+  @Test
+  void starvedTrialsNeverLowerIt() {
+    List<Combination> least = plan.missingFromMinimum();
+    for (int round = 0; round < 10; round++) {
+      least.forEach(it -> plan.record(it, new Passed(Result.STARVED, 0)));
+    }
+
+    assertThat(plan.missingFromMinimum()).extracting(Combination::fault).containsAll(FAULTS);
+  }
+
+  @Test
+  void aMissedTrialIsRepeatedUntilItsExchangeProvesNotToExist() {
+    Combination race =
+        plan.missingFromMinimum().stream()
+            .filter(it -> it.exchange().number() == 3)
+            .findFirst()
+            .get();
+
+    plan.record(race, new Passed(Result.MISSED, 2));
+    assertThat(plan.missingFromMinimum()).contains(race);
+
+    plan.record(race, new Passed(Result.MISSED, 2));
+    assertThat(plan.missingFromMinimum())
+        .doesNotContain(race)
+        .extracting(Combination::fault)
+        .contains(race.fault());
+  }
+
+  @Test
+  void aTrialThatFailedUnderLoadMustItselfBeRepeated() {
+    List<Combination> least = plan.missingFromMinimum();
+    least.forEach(it -> plan.record(it, new Passed(Result.INJECTED, 3)));
+
+    plan.record(least.get(0), new Passed(Result.EXCUSED, 0));
+
+    assertThat(plan.missingFromMinimum()).containsExactly(least.get(0));
+  }
+
+  @Test
+  void theMinimumHasEveryRace() {
+    assertThat(plan.missingFromMinimum())
+        .containsAll(product().stream().filter(Races::include).toList())
+        .filteredOn(it -> it.call() == SpiCall.COMMIT && it.state() == StartState.USUAL)
+        .filteredOn(
+            it -> it.fault() == Fate.REPLY_LOST && it.interference() == Interference.RIVAL_COMMITS)
+        .extracting(it -> it.exchange().number())
+        .containsExactlyInAnyOrder(1, 2, 3);
+  }
+
+  @Test
+  void theRestOfTheProductFollowsInTheOrderOfTheSeed() {
+    List<Combination> order = plan.beyondMinimum();
+    assertThat(order)
+        .isEqualTo(new TrialPlan(product(), new Random(1)).beyondMinimum())
+        .isNotEqualTo(new TrialPlan(product(), new Random(2)).beyondMinimum());
+
+    List<Combination> least = plan.missingFromMinimum();
+    least.forEach(it -> plan.record(it, new Passed(Result.INJECTED, 3)));
+    List<Combination> all = new ArrayList<>(least);
+    all.addAll(plan.beyondMinimum());
+    assertThat(all).hasSameSizeAs(product());
+    assertThat(new HashSet<>(all)).isEqualTo(new HashSet<>(product()));
+  }
+
+  @Test
+  void pairsComeFirstBeyondTheMinimum() {
+    Function<Combination, Object> pair = it -> List.of(it.fault(), it.interference());
+    long pairs = product().stream().map(pair).distinct().count();
+
+    assertThat(plan.beyondMinimum().stream().limit(2 * pairs).map(pair).distinct().count())
+        .isEqualTo(pairs);
+  }
+
+  @Test
+  void aSampleOfExchangesKeepsBothEnds() {
+    assertThat(Exchange.sample(3, 8, new Random(1))).containsExactly(1, 2, 3);
+    assertThat(Exchange.sample(50, 8, new Random(1))).hasSize(8).contains(1, 49, 50);
+  }
+
+  private static List<Combination> product() {
+    List<Combination> product = new ArrayList<>();
+    for (SpiCall call : CALLS) {
+      for (StartState state : StartState.values()) {
+        for (int number = 1; number <= 3 && state.fits(call); number++) {
+          for (Fate fault : Fate.values()) {
+            for (Interference interference : Interference.values()) {
+              product.add(
+                  new Combination(call, state, new Exchange(number, 3, 0), fault, interference));
+            }
+          }
+        }
+      }
+    }
+    return product.stream().filter(it -> it.makesSense() && !it.restartsTheEngine()).toList();
+  }
+}
