@@ -1,13 +1,13 @@
 package io.registrar.zookeeper;
 
 import io.registrar.internal.CallGate;
-import io.registrar.internal.Daemons;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.BackgroundFeed;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
@@ -15,12 +15,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.zookeeper.Op;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what the journal names whenever the head changes. A thread fetches each event, so that a
@@ -39,7 +36,7 @@ final class JournalFeed implements ChangeFeed {
   private final HeadWatcher watch;
   private final HashedKeys keys;
   private volatile boolean closed;
-  private @Nullable FutureTask<ChangeEvent> pending;
+  private final BackgroundFeed steps;
   private long version;
 
   /** The journal slot of the version was written no later than this, unless history changed. */
@@ -58,6 +55,8 @@ final class JournalFeed implements ChangeFeed {
     this.watch = watch;
     this.keys = read.copyFor(after);
     this.version = after;
+    this.steps =
+        new BackgroundFeed("registrar-zookeeper-feed", ensemble.toString(), this::awaitEvent);
   }
 
   @Override
@@ -65,29 +64,20 @@ final class JournalFeed implements ChangeFeed {
     Deadline deadline = Deadline.after(timeout);
     do {
       requireOpen();
-      if (pending == null) {
-        pending = new FutureTask<>(this::awaitEvent);
-        Daemons.start("registrar-zookeeper-feed", pending);
-      }
       try {
-        ChangeEvent event = Uninterruptibly.get(deadline.atMost(CLOSE_CHECK), pending);
-        pending = event instanceof ChangeEvent.StartFromSnapshot ? pending : null;
-        return event;
-      } catch (ExecutionException e) {
-        pending = null;
-        requireOpen();
-        throw e.getCause() instanceof StorageException failure ? failure : unavailable(e);
-      } catch (TimeoutException e) {
-        if (deadline.hasPassed() && !ensemble.curator().getZookeeperClient().isConnected()) {
-          throw unavailable(new NoAnswerException("there is no connection", e));
+        ChangeEvent event = steps.next(deadline.atMost(CLOSE_CHECK).left());
+        if (!(event instanceof ChangeEvent.Quiet)) {
+          return event;
         }
+      } catch (StorageException e) {
+        requireOpen(); // closing the storage makes a fetch fail in other ways too
+        throw e;
       }
     } while (!deadline.hasPassed());
+    if (!ensemble.curator().getZookeeperClient().isConnected()) {
+      throw new UnavailableException("cannot follow " + ensemble + ": there is no connection");
+    }
     return new ChangeEvent.Quiet();
-  }
-
-  private UnavailableException unavailable(Exception why) {
-    return new UnavailableException("cannot follow " + ensemble + ": " + why.getMessage(), why);
   }
 
   private ChangeEvent awaitEvent() throws Exception {
@@ -145,6 +135,7 @@ final class JournalFeed implements ChangeFeed {
   @Override
   public void close() {
     closed = true;
+    steps.close();
     watch.wake();
   }
 }
