@@ -86,6 +86,13 @@ public final class ObservedFeed {
     forgotten = true;
   }
 
+  /** The engine has crashed, after which a merged feed may give up (rule 9.4). */
+  public void mayHaveLostItsJournal() {
+    if (kind == Kind.MERGED) {
+      mayGiveUp();
+    }
+  }
+
   /** Takes steps up to a version, or until a call brings none. */
   public void follow(long version, Duration timeout) {
     boolean moves = true;

@@ -52,6 +52,8 @@ final class ElectionScript implements TrialScript {
       election.resign(election.mustWin(far, FAR));
     } else if (combination.state() == StartState.RESIGNED) {
       election.resign(election.mustWin(near, EARLIER));
+      // An expiry takes its count of exchanges from here, and there the storage has asked this too.
+      election.namesNobody(far);
     } else if (combination.state() == StartState.EXPIRED && !letALeaseRunOut()) {
       return false;
     }
@@ -104,6 +106,8 @@ final class ElectionScript implements TrialScript {
     return switch (combination.call()) {
       case CAMPAIGN_IN_VAIN -> SHORT_TIMEOUT;
       case RESIGN -> LEASE;
+      // Nobody leads, so the rival wins at once. The usual state lets a paused winner expire.
+      case CAMPAIGN -> lasts && !combination.state().followsALeader() ? LEASE : SHORT_TIMEOUT;
       default -> lasts ? LEASE : SHORT_TIMEOUT;
     };
   }

@@ -27,10 +27,7 @@ record Lanes(ExecutorService threads, Trials trials) {
     Queue<Combination> quick = new ConcurrentLinkedQueue<>();
     Queue<Combination> alone = new ConcurrentLinkedQueue<>();
     for (Combination it : order) {
-      boolean waits =
-          it.fault().cutsOff()
-              || it.state().followsAnUnknownOutcome()
-              || it.state() == StartState.EXPIRED;
+      boolean waits = it.fault().cutsOff() || it.state().followsAnUnknownOutcome();
       (it.interference() == Interference.FORGETS ? alone : waits ? waiting : quick).add(it);
     }
     List<Callable<Boolean>> lanes = new ArrayList<>();

@@ -44,7 +44,8 @@ final class Races {
     return switch (it.call()) {
       case COMMIT -> besideARival || alone || forgotten;
       case ACQUIRE -> besideARival || alone;
-      case FIRST_ACQUIRE, CONFIRM -> besideARival;
+      case CONFIRM -> besideARival;
+      case FIRST_ACQUIRE -> besideARival && fault == Fate.REPLY_LOST;
       default ->
           it.call().size() == BatchKind.MANY_KEYS
               && !it.call().isACommit()
@@ -54,14 +55,18 @@ final class Races {
   }
 
   /**
-   * The other calls wait for a lease to run out, so only their last exchange, a write, is raced.
+   * Where a trial must wait for a lease, only the last exchanges are raced: they hold the write.
    */
   private static boolean inAnElection(Combination it) {
-    boolean afterALeader = it.state().followsALeader();
+    boolean campaign = it.call() == SpiCall.CAMPAIGN;
+    int fromTheEnd = it.exchange().fromTheEnd();
     boolean wanted =
-        it.call() == SpiCall.CAMPAIGN
-            ? afterALeader || it.state() == StartState.USUAL
-            : afterALeader && it.exchange().fromTheEnd() == 0;
+        switch (it.state()) {
+          case USUAL -> campaign;
+          case RESIGNED -> campaign || fromTheEnd == 0;
+          case EXPIRED -> fromTheEnd <= (campaign ? 2 : 0);
+          default -> false;
+        };
     return wanted && pausedFor(it, Interference.RIVAL_ACQUIRES);
   }
 

@@ -112,11 +112,14 @@ final class RecordScript implements TrialScript {
     }
   }
 
-  private void prepareFeed() {
+  private ObservedFeed newFeed() {
     boolean merged = call.compareTo(SpiCall.MERGED_LIVE) >= 0;
     ObservedFeed.Kind kind = merged ? ObservedFeed.Kind.MERGED : ObservedFeed.Kind.EACH_COMMIT;
-    ObservedFeed follower =
-        new ObservedFeed(registry, stage.far(), kind, stage.near(), LONG_TIMEOUT);
+    return new ObservedFeed(registry, stage.far(), kind, stage.near(), LONG_TIMEOUT);
+  }
+
+  private void prepareFeed() {
+    ObservedFeed follower = newFeed();
     feed = follower;
     writers.commitNear(call.size());
     if (call.isALiveFeed()) {
@@ -234,6 +237,11 @@ final class RecordScript implements TrialScript {
 
   @Override
   public void verify() {
+    if (combination.restartsTheEngine()) {
+      Stream.of(feed, bystander)
+          .filter(it -> it != null)
+          .forEach(ObservedFeed::mayHaveLostItsJournal);
+    }
     Storage far = stage.far();
     ObservedFeed follower = registry.isClosed(far) ? null : feed;
     if (follower != null && combination.state() == StartState.WAITING) {
@@ -244,11 +252,15 @@ final class RecordScript implements TrialScript {
       // What a disturbed open has left half made may still be good enough to read.
       writers.lead(far, Floor.NONE).commit(BatchKind.SMALL, LONG_TIMEOUT);
     }
+    ObservedFeed fresh = null;
     if (combination.restartsTheEngine()) {
       EveryCall.mustSucceed(registry, far, LONG_TIMEOUT);
+      // The earlier feed may have given up, and then a new one must take its place.
+      fresh = follower == null ? null : newFeed();
     }
     writers.leadNear();
     writers.commitNear(BatchKind.SMALL);
+    mustKeepUp(fresh);
     mustKeepUp(bystander);
     mustKeepUp(follower);
     if (!registry.isClosed(far)) {

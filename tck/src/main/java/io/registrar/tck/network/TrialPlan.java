@@ -59,6 +59,7 @@ final class TrialPlan {
     shuffled = new ArrayList<>(product);
     Collections.shuffle(shuffled, random);
     candidates = new ArrayList<>(shuffled);
+    candidates.sort(Comparator.comparing(TrialPlan::waitsForALease));
   }
 
   /** A few trials that would cover what the minimum still lacks; none once it is reached. */
@@ -85,6 +86,8 @@ final class TrialPlan {
         }
       }
     }
+    // The longest trials begin first, so that all end at about the same time.
+    chosen.sort(Comparator.comparing(it -> !waitsForALease(it)));
     return chosen;
   }
 
@@ -142,6 +145,10 @@ final class TrialPlan {
   private static boolean repeatsASlowItem(Combination it, Set<Object> planned) {
     return (it.state() != StartState.USUAL && planned.contains(it.state()))
         || (it.interference() == Interference.FORGETS && planned.contains(it.interference()));
+  }
+
+  private static boolean waitsForALease(Combination it) {
+    return it.state() == StartState.EXPIRED;
   }
 
   private static Object callInState(Combination it) {
