@@ -30,13 +30,17 @@ final class RetryingStorage extends ForwardingStorage {
       trail.mayJump();
     }
     return new Session(
-        RetryBudget.with("acquire", timeout, () -> super.acquire(owner, floor, timeout)));
+        RetryBudget.with(
+            "acquire",
+            timeout,
+            () -> FailedCall.ACQUIRE.watch(() -> super.acquire(owner, floor, timeout))));
   }
 
   @Override
   public Snapshot read(Duration timeout) throws StorageException {
     long acknowledged = trail.latest();
-    Snapshot snapshot = RetryBudget.with("read", timeout, () -> super.read(timeout));
+    Snapshot snapshot =
+        RetryBudget.with("read", timeout, () -> FailedCall.READ.watch(() -> super.read(timeout)));
     trail.shown(snapshot.version(), acknowledged);
     return snapshot;
   }
@@ -53,7 +57,7 @@ final class RetryingStorage extends ForwardingStorage {
     public long commit(Batch batch, Duration timeout) throws StorageException {
       boolean fenced = trail.greatestEpoch(0) > greatestAtFirst;
       try {
-        long version = super.commit(batch, timeout);
+        long version = FailedCall.COMMIT.watch(() -> super.commit(batch, timeout));
         trail.acknowledged(batch, version, fenced);
         return version;
       } catch (StorageException e) {

@@ -20,13 +20,15 @@ public final class RuleBroken extends AssertionError {
             + (broken(rule, cause).equals(rule.value()) ? "" : "found by ")
             + test
             + ")\n  expected: "
-            + rule.expects()
+            + FailedCall.inSetUp(rule, cause).map(call -> call.expects).orElse(rule.expects())
             + "\n  happened: "
             + cause
             + because.map(text -> "\n  because:  " + text).orElse("")
             + "\n  look at:  "
             + because.map(text -> CommitTrail.lookAt(text) + "; else: ").orElse("")
-            + rule.lookAt()
+            + FailedCall.inSetUp(rule, cause)
+                .map(call -> call.method + "(), which threw this while the test was being set up")
+                .orElse(rule.lookAt())
             + "\n  repeat:   "
             + repeat,
         cause);
@@ -34,7 +36,8 @@ public final class RuleBroken extends AssertionError {
   }
 
   /**
-   * A generated trial is judged by all rules, so it may show another than its test is named for.
+   * A generated trial is judged by all rules, so it may show another than its test is named for. A
+   * call that fails in a test's set-up does so too.
    */
   private static String broken(Rule tested, Throwable cause) {
     return Finding.in(cause)
@@ -42,6 +45,7 @@ public final class RuleBroken extends AssertionError {
         .filter(
             rules -> !rules.contains(tested.value()) && !tested.value().equals(HistoryRules.NUMBER))
         .map(rules -> rules.get(0))
+        .or(() -> FailedCall.inSetUp(tested, cause).map(call -> call.rule))
         .orElse(tested.value());
   }
 

@@ -51,9 +51,8 @@ public record StorageTarget(
   /** Opens it in this JVM; the caller must close it. */
   public Storage open() throws StorageException {
     StorageProvider opener = newProvider();
-    return opener.open(
-        StorageSettings.read(opener, registry, workDirectory, options),
-        RegistryUnderTest.timeout());
+    StorageSettings settings = StorageSettings.read(opener, registry, workDirectory, options);
+    return FailedCall.OPEN.watch(() -> opener.open(settings, RegistryUnderTest.timeout()));
   }
 
   /** Opens it for rules that are not about failed commits. */

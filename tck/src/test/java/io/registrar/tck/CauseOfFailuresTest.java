@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.Batch;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
@@ -118,6 +119,33 @@ class CauseOfFailuresTest {
     assertThat(failuresOf(BrokenRecords.HandsOutItsOwnArrays.class, "1.4"))
         .isNotEmpty()
         .allSatisfy(failure -> assertThat(failure.getMessage()).doesNotContain("because:"));
+  }
+
+  /** A storage none of whose commits works. */
+  public static class CannotCommit extends PlainStorage {
+    @Override
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      throw new UnavailableException("the script has a syntax error");
+    }
+  }
+
+  @Test
+  void aFailureInTheSetUpIsBlamedOnItsCall() {
+    assertThat(failuresOf(CannotCommit.class, "rule_4_3_aSnapshotNeverChanges"))
+        .singleElement()
+        .satisfies(
+            failure ->
+                assertThat(failure)
+                    .hasMessageStartingWith("rule 2.4 is broken (found by rule_4_3_")
+                    .hasMessageContaining("expected: a batch within the limits is committed")
+                    .hasMessageContaining("look at:  commit(), which threw"));
+  }
+
+  @Test
+  void aFailureOfTheCallUnderTestKeepsTheTestsRule() {
+    assertThat(failuresOf(CannotCommit.class, "rule_2_5_deletingAnAbsentKeyIsNoError"))
+        .singleElement()
+        .satisfies(failure -> assertThat(failure).hasMessageStartingWith("rule 2.5 is broken"));
   }
 
   @Test
