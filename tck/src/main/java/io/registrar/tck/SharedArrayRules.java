@@ -29,6 +29,7 @@ interface SharedArrayRules extends RuleGroup {
       replay.commit(session, sameSizes(round));
       view.arraysMustBeUnchanged();
       RegistryUnderTest.read(sharing);
+      view.arraysMustBeUnchanged();
       for (MergedFollower follower : followers) {
         follower.reaches(replay.version());
       }
@@ -43,14 +44,19 @@ interface SharedArrayRules extends RuleGroup {
     followers.forEach(follower -> follower.mustBeRight(replay, "a feed that shares its arrays"));
   }
 
-  /** New values that fit the arrays of the old ones; each record is deleted now and then. */
+  /**
+   * New values that fit the arrays of the old ones; some records are deleted now and then. A read
+   * may fill its buffer again only for a value of the same size, so the sizes rise, fall and
+   * repeat.
+   */
   private static Batch sameSizes(int round) {
+    int[] sizes = {1, 16, 256, 4_096, 65_536, 65_536, 4_096, 4_096, 16, 16};
     Batch.Builder batch = Batch.of(Samples.HEADER);
-    for (int n = 0; n < 5; n++) {
+    for (int n = 0; n < sizes.length; n++) {
       if (n == round % 5) {
         batch.delete(Samples.key("n" + n));
       } else {
-        batch.put(Samples.key("n" + n), Samples.bytes(1 << 4 * n, 5L * round + n));
+        batch.put(Samples.key("n" + n), Samples.bytes(sizes[n], (long) sizes.length * round + n));
       }
     }
     return batch.build();

@@ -119,6 +119,36 @@ final class BrokenShortcuts {
     }
   }
 
+  public static class RefillsABufferOfTheSameSize extends PlainStorage {
+    @Override
+    protected PlainSnapshot snapshot() {
+      return new Refilling(this, version, epoch, header, new TreeMap<>(records));
+    }
+  }
+
+  private static final class Refilling extends PlainSnapshot
+      implements SharedArrays.SharingSnapshot {
+    private byte[] buffer = {};
+
+    Refilling(
+        PlainStorage of, long version, long epoch, Header header, TreeMap<RecordKey, byte[]> all) {
+      super(of, version, epoch, header, all);
+    }
+
+    @Override
+    public Optional<StoredRecord> nextShared() throws StorageException {
+      return next().map(this::inTheBuffer);
+    }
+
+    private StoredRecord inTheBuffer(StoredRecord record) {
+      byte[] value = record.value();
+      buffer =
+          value.length == buffer.length && value.length > 1_000 ? buffer : new byte[value.length];
+      System.arraycopy(value, 0, buffer, 0, value.length);
+      return new StoredRecord(record.key(), buffer);
+    }
+  }
+
   public static class SharesChangesWithoutDeletes extends FollowedPlainStorage {
     @Override
     public ChangeFeed changes(long afterVersion) throws StorageException {

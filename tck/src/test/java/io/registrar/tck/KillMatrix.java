@@ -36,6 +36,10 @@ final class KillMatrix {
     add("1.4", BrokenShortcuts.SharesPastTheFence.class, "commitShared is not fenced");
     add("1.4", BrokenShortcuts.OverwritesASharedArray.class, "a put writes into the old array");
     add("1.4", BrokenShortcuts.SharesOneReadBuffer.class, "nextShared reuses its buffer");
+    add(
+        "1.4",
+        BrokenShortcuts.RefillsABufferOfTheSameSize.class,
+        "nextShared refills a large buffer that fits");
     add("1.4", BrokenShortcuts.SharesChangesWithoutDeletes.class, "nextShared drops deletes");
     add("2.1", BrokenRecords.AppliesKeyByKey.class, "a batch is applied key by key");
     add("2.1", BrokenRecords.MislabelsTheHeader.class, "long headers are cut");
