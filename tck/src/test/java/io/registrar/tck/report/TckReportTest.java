@@ -55,6 +55,16 @@ class TckReportTest {
   }
 
   @Test
+  void aSharedStorageWithoutARestartSaysSoFirst() {
+    RuleResult spared =
+        new RuleResult("7.3", "rule_7_3_f", "", Verdict.NOT_APPLICABLE, TckReport.NO_RESTART, 0);
+
+    assertThat(report("DURABLE, SHARED", KEPT, spared).headline())
+        .startsWith("Not tested: a restart of the engine");
+    assertThat(report("DURABLE", KEPT, spared).headline()).startsWith("Keeps");
+  }
+
+  @Test
   void aTestThatCouldNotFinishIsNamed() {
     RuleResult busy = new RuleResult("H", "rule_H_e", "", Verdict.NOT_RUN, "it was busy", 0);
 

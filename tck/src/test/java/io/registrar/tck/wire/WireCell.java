@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** One key that never expires. Its tag is its value, the weakest that the contract allows. */
 record WireCell(WireClient client) implements ElectionCell {
-  private static final String KEY = "cell";
+  static final String KEY = "cell";
 
   @Override
   public Optional<Tagged> read(Duration timeout) throws UnavailableException {

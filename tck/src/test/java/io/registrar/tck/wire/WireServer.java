@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +26,13 @@ import org.jspecify.annotations.Nullable;
  * revisions, conditional writes, and keys that expire.
  */
 public final class WireServer implements AutoCloseable {
+  /** The one space that is kept only in memory. */
+  static final String SCRIPTS = "scripts";
+
   private static final int PAGE = 500;
 
   private final Map<String, Space> spaces = new ConcurrentHashMap<>();
+  private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
   private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
 
   /** Listens on a free port. */
@@ -37,6 +42,14 @@ public final class WireServer implements AutoCloseable {
 
   public InetSocketAddress address() {
     return (InetSocketAddress) listener.getLocalSocketAddress();
+  }
+
+  /** Does what clients would see of a restart: their connections and their scripts are gone. */
+  public void restart() throws IOException {
+    for (Socket client : clients) {
+      client.close();
+    }
+    spaces.remove(SCRIPTS);
   }
 
   @Override
@@ -58,6 +71,7 @@ public final class WireServer implements AutoCloseable {
   }
 
   private void serve(Socket client) {
+    clients.add(client);
     try (client) {
       client.setTcpNoDelay(true);
       InputStream in = new BufferedInputStream(client.getInputStream());
@@ -66,6 +80,8 @@ public final class WireServer implements AutoCloseable {
       }
     } catch (IOException clientHasGone) {
       return;
+    } finally {
+      clients.remove(client);
     }
   }
 

@@ -21,11 +21,13 @@ final class WireSession implements StorageSession {
   private final WireClient client;
   private final WireSnapshot snapshot;
   private final Floor floor;
+  private final Limits limits;
   private final String epoch;
   private final SessionState state;
   private String head;
 
-  WireSession(WireClient client, WireSnapshot snapshot, Floor floor) {
+  WireSession(WireClient client, WireSnapshot snapshot, Floor floor, Limits limits) {
+    this.limits = limits;
     this.client = client;
     this.snapshot = snapshot;
     this.floor = floor;
@@ -76,7 +78,7 @@ final class WireSession implements StorageSession {
   }
 
   private long write(Batch batch, Deadline end) throws StorageException {
-    Limits.LEAST.check(batch);
+    limits.check(batch);
     long before = Head.parse(head).version();
     Head next = new Head(Math.max(before, floor.version()) + 1, WireLayout.nonce(), batch.header());
     try {

@@ -24,15 +24,21 @@ import java.util.Set;
 final class WireStorage implements Storage, HeadLookup, MergedChanges {
   private final WireClient client;
   private final WireElection election;
+  private final Limits limits;
 
   WireStorage(WireClient client) {
+    this(client, Limits.LEAST);
+  }
+
+  WireStorage(WireClient client, Limits limits) {
+    this.limits = limits;
     this.client = client;
     this.election = new WireElection(client);
   }
 
   @Override
   public Limits limits() {
-    return Limits.LEAST;
+    return limits;
   }
 
   @Override
@@ -57,7 +63,7 @@ final class WireStorage implements Storage, HeadLookup, MergedChanges {
                 Map.of(WireLayout.EPOCH, Long.toString(epoch)),
                 end);
         if (fence.done()) {
-          return new WireSession(client, snapshot(fence.revision(), end), floor);
+          return new WireSession(client, snapshot(fence.revision(), end), floor, limits);
         }
       } while (!end.hasPassed());
       throw client.unavailable("acquire", end, null);
