@@ -43,6 +43,9 @@ final class FaultInjector {
   /** Completes when the engine has answered the held request, or cannot. */
   final CompletableFuture<Boolean> landed = new CompletableFuture<>();
 
+  /** The size of the held request. */
+  volatile int heldBytes;
+
   private final Exchange exchange;
   private final int targetRequest;
   private final Map<Object, Run> runs = new HashMap<>();

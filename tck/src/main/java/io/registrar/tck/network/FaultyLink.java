@@ -19,6 +19,12 @@ final class FaultyLink {
   /** A request is taken as whole when its client has been quiet for this long. */
   private static final int WHOLE_MILLIS = 25;
 
+  /** A larger request is sent in several writes, and takes the engine longer. */
+  private static final int LARGE_BYTES = 8 << 10;
+
+  /** Both waits of a large request are so many times as long, or load would tear or delay it. */
+  private static final int LARGE_FACTOR = 8;
+
   /** How long the answer to a held request is waited for; an engine may have none. */
   private static final Duration ANSWER = Deadline.scaled(Duration.ofMillis(400));
 
@@ -45,7 +51,8 @@ final class FaultyLink {
   /** Lets the held request go, and waits until the engine has dealt with it. */
   static void land(FaultInjector injector) {
     injector.released.complete(true);
-    injector.landed.completeOnTimeout(false, ANSWER.toMillis(), TimeUnit.MILLISECONDS).join();
+    long millis = ANSWER.toMillis() * (injector.heldBytes < LARGE_BYTES ? 1 : LARGE_FACTOR);
+    injector.landed.completeOnTimeout(false, millis, TimeUnit.MILLISECONDS).join();
   }
 
   void start(InetSocketAddress engine) {
@@ -174,13 +181,21 @@ final class FaultyLink {
   private byte[] withTheRest(byte[] first) throws IOException {
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     request.write(first);
-    client.setSoTimeout(WHOLE_MILLIS);
+    readUntilQuiet(request, WHOLE_MILLIS);
+    if (request.size() >= LARGE_BYTES) {
+      readUntilQuiet(request, WHOLE_MILLIS * LARGE_FACTOR);
+    }
+    injector.heldBytes = request.size();
+    return request.toByteArray();
+  }
+
+  private void readUntilQuiet(ByteArrayOutputStream request, int millis) throws IOException {
+    client.setSoTimeout(millis);
     try {
       client.getInputStream().transferTo(request);
     } catch (SocketTimeoutException whole) {
       client.setSoTimeout(0);
     }
-    return request.toByteArray();
   }
 
   private static void close(Socket socket) {

@@ -83,14 +83,16 @@ final class Stage implements AutoCloseable {
 
   /** Has a session of the far storage commit into an outage; answers whether that has ended it. */
   boolean leaveInDoubt(ObservedSession session, BatchKind size) {
+    boolean injected = false;
     if (doubtProxy != null) {
       doubtProxy.injector.resumed.complete(true);
       doubtProxy.injector.arm();
       session.commit(size, TrialScript.SHORT_TIMEOUT.multipliedBy(size == BatchKind.SMALL ? 1 : 2));
-      doubtProxy.injector.disarm();
+      injected = doubtProxy.injector.disarm();
       doubtProxy.heal();
     }
-    return session.hasEnded();
+    // A commit that merely ran out of time is not in the state that was asked for.
+    return injected && session.hasEnded();
   }
 
   /** Opens the third storage, which is closed with the others. */
