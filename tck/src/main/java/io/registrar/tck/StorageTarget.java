@@ -51,18 +51,17 @@ public record StorageTarget(
   /** Opens it in this JVM; the caller must close it. */
   public Storage open() throws StorageException {
     StorageProvider opener = newProvider();
-    return opener.open(
-        StorageSettings.read(opener, registry, workDirectory, options),
-        RegistryUnderTest.timeout());
+    StorageSettings settings = StorageSettings.read(opener, registry, workDirectory, options);
+    return FailedCall.OPEN.watch(() -> opener.open(settings, RegistryUnderTest.timeout()));
   }
 
   /** Opens it for rules that are not about failed commits. */
   SteadyStorage openSteadily() throws StorageException {
-    return new SteadyStorage(openPatiently());
+    return new SteadyStorage(openRetrying());
   }
 
   /** Opens it for rules about failed commits: other calls are retried, but commits are not. */
-  RetryingStorage openPatiently() throws StorageException {
+  RetryingStorage openRetrying() throws StorageException {
     return new RetryingStorage(PatientOpen.of(this), CommitTrail.of(this));
   }
 

@@ -6,20 +6,28 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * The third list: where in a call a fault strikes. An exchange is what a client sends on one
+ * The third list: where in a call a fault is injected. An exchange is what a client sends on one
  * connection until the engine answers, with that answer; or what the engine sends unasked. A long
  * stream counts as several.
  *
  * @param number counted from 1, over all connections, since the call began
- * @param of how many the call made when nothing struck it
- * @param later for a fate with a second part: at which of the following exchanges; else 0
+ * @param of how many the call made without a fault
+ * @param later for a fault with a second part: at which of the following exchanges; else 0
  */
 record Exchange(int number, int of, int later) {
   /** Is never reached, so that the exchanges are only counted. */
   static final Exchange NONE = new Exchange(0, 0, 0);
 
-  /** While a feed waits, when there may be no exchange to strike. */
+  /** While a feed waits, when there may be no exchange to disturb. */
   static final Exchange BETWEEN = new Exchange(-1, 0, 0);
+
+  /** Once the call has sent 64 KiB, whichever exchange that is in. */
+  static final Exchange MID_REQUEST = new Exchange(-2, 0, 0);
+
+  /** How many exchanges follow this one. */
+  int fromTheEnd() {
+    return of - number;
+  }
 
   /** All numbers up to a count; of too many the first, the last two, and others by chance. */
   static List<Integer> sample(int count, int most, Random random) {
@@ -32,7 +40,9 @@ record Exchange(int number, int of, int later) {
 
   @Override
   public String toString() {
-    if (number < 0) {
+    if (equals(MID_REQUEST)) {
+      return "the one that is under way after 64 KiB";
+    } else if (equals(BETWEEN)) {
       return "none; the connections are idle";
     }
     return number == 0

@@ -8,6 +8,7 @@ import io.registrar.spi.Storage;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.tck.history.BatchKind;
+import io.registrar.tck.history.EveryCall;
 import io.registrar.tck.history.ObservedFeed;
 import io.registrar.tck.history.ObservedRegistry;
 import io.registrar.tck.history.ObservedSession;
@@ -44,26 +45,30 @@ final class RecordScript implements TrialScript {
 
   @Override
   public boolean prepare() {
-    if (combination.situation() == Situation.NEVER_OPENED) {
+    if (combination.state() == StartState.NEVER_OPENED) {
       return true;
     }
     stage.near();
     if (call != SpiCall.OPEN) {
       stage.far();
     }
+    if (combination.restartsTheEngine() && call != SpiCall.OPEN) {
+      // The storage now relies on whatever it loads into the engine at the first use of a call.
+      EveryCall.mustSucceed(registry, stage.far(), LONG_TIMEOUT);
+    }
     if (call == SpiCall.FIRST_ACQUIRE) {
       return true;
     }
     writers.commitNear(call.isOfAFeed() || call.isACommit() ? BatchKind.SMALL : call.size());
-    if (combination.situation().followsAnUnknownOutcome()) {
+    if (combination.state().followsAnUnknownOutcome()) {
       ObservedSession inDoubt = writers.lead(stage.far(), Floor.NONE);
-      inDoubt.commit(BatchKind.SMALL, PATIENT);
-      if (!stage.leaveInDoubt(inDoubt)) {
+      inDoubt.commit(BatchKind.SMALL, LONG_TIMEOUT);
+      if (!stage.leaveInDoubt(inDoubt, combination.state().sizeInDoubt())) {
         return false;
       }
       // Shows the outcome, and lets the storage connect again.
       ObservedRegistry.patiently(
-          "7.3", "a read", PATIENT, () -> registry.read(stage.far(), PATIENT));
+          "7.3", "a read", LONG_TIMEOUT, () -> registry.read(stage.far(), LONG_TIMEOUT));
       if (call == SpiCall.SESSION_CLOSE) {
         own = inDoubt;
       }
@@ -84,36 +89,41 @@ final class RecordScript implements TrialScript {
       ObservedSession session = writers.lead(stage.far(), Floor.NONE);
       own = session;
       // Leaves behind what a backend remembers of its last commit.
-      session.commit(BatchKind.SMALL, PATIENT);
+      session.commit(BatchKind.SMALL, LONG_TIMEOUT);
       if (call == SpiCall.CONFIRM_FENCED) {
         writers.leadNear();
-      } else if (call.isACommit() && combination.meanwhile() != Meanwhile.MANY_COMMITS) {
+      } else if (call.isACommit() && combination.interference() != Interference.MANY_COMMITS) {
         prepareBystander(stage.near());
       }
     } else if (call != SpiCall.OPEN) {
       // Leaves behind what a backend may cache, and makes it stale.
-      registry.read(stage.far(), PATIENT);
+      registry.read(stage.far(), LONG_TIMEOUT);
       writers.commitNear(BatchKind.SMALL);
     }
   }
 
-  /** What a struck commit leaves for feeds may be wrong, although its records are right. */
+  /** What a disturbed commit leaves for feeds may be wrong, although its records are right. */
   private void prepareBystander(Storage near) {
     if (near.capabilities().contains(Capability.CHANGES)) {
-      bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.EACH_COMMIT, near, PATIENT);
+      bystander =
+          new ObservedFeed(registry, near, ObservedFeed.Kind.EACH_COMMIT, near, LONG_TIMEOUT);
     } else if (near instanceof MergedChanges) {
-      bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.MERGED, near, PATIENT);
+      bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.MERGED, near, LONG_TIMEOUT);
     }
   }
 
-  private void prepareFeed() {
+  private ObservedFeed newFeed() {
     boolean merged = call.compareTo(SpiCall.MERGED_LIVE) >= 0;
     ObservedFeed.Kind kind = merged ? ObservedFeed.Kind.MERGED : ObservedFeed.Kind.EACH_COMMIT;
-    ObservedFeed follower = new ObservedFeed(registry, stage.far(), kind, stage.near(), PATIENT);
+    return new ObservedFeed(registry, stage.far(), kind, stage.near(), LONG_TIMEOUT);
+  }
+
+  private void prepareFeed() {
+    ObservedFeed follower = newFeed();
     feed = follower;
     writers.commitNear(call.size());
     if (call.isALiveFeed()) {
-      follower.mustReach(writers.committed(), call.size(), PATIENT);
+      follower.mustReach(writers.committed(), call.size(), LONG_TIMEOUT);
       awaited = writers.committed() + 1;
     } else {
       writers.commitNear(BatchKind.SMALL);
@@ -123,14 +133,22 @@ final class RecordScript implements TrialScript {
 
   @Override
   public Duration timeout() {
+    if (combination.interference() == Interference.ENGINE_RESTARTS && feed == null) {
+      return LONG_TIMEOUT;
+    } else if (call == SpiCall.COMMIT_FULL) {
+      // The backend must have time to encode the batch before it can block in sending it.
+      return SHORT_TIMEOUT.multipliedBy(3);
+    }
     // Long enough to connect again and resolve a lost reply, where that is possible.
-    return combination.fate().cutsOff() ? BRIEF : BRIEF.multipliedBy(feed == null ? 6 : 2);
+    return combination.fault().cutsOff()
+        ? SHORT_TIMEOUT
+        : SHORT_TIMEOUT.multipliedBy(feed == null ? 6 : 2);
   }
 
   @Override
   public void call() {
     ObservedFeed follower = feed;
-    if (follower != null && combination.situation() == Situation.WAITING) {
+    if (follower != null && combination.state() == StartState.WAITING) {
       follower.follow(awaited, timeout());
     } else {
       call(timeout());
@@ -169,8 +187,8 @@ final class RecordScript implements TrialScript {
 
   @Override
   public void interfere() throws Exception {
-    switch (combination.meanwhile()) {
-      case NOTHING -> {}
+    switch (combination.interference()) {
+      case NOTHING, ENGINE_RESTARTS -> {}
       case HOLDER_COMMITS -> writers.commitAsHolder();
       case RIVAL_ACQUIRES, THEN_RIVAL_ACQUIRES -> writers.leadNear();
       case RIVAL_COMMITS, THEN_RIVAL_COMMITS -> {
@@ -195,51 +213,64 @@ final class RecordScript implements TrialScript {
       case THEN_GOES_ON -> {
         ObservedSession session = own;
         if (session != null && session.hasEnded()) {
-          writers.tryToLeadFar(Floor.NONE, BRIEF);
+          writers.tryToLeadFar(Floor.NONE, SHORT_TIMEOUT);
         } else {
-          call(BRIEF);
+          call(SHORT_TIMEOUT);
         }
       }
     }
   }
 
   @Override
-  public Duration standstill() {
-    Meanwhile meanwhile = combination.meanwhile();
-    if (meanwhile == Meanwhile.CLOSED) {
+  public Duration longestPause() {
+    Interference interference = combination.interference();
+    if (interference == Interference.CLOSED) {
       // It may wait for the call.
-      return BRIEF.dividedBy(20);
+      return SHORT_TIMEOUT.dividedBy(20);
     }
     // A holder that stands in a commit must not block an acquire (3.4); other calls may.
-    boolean suspended = call.isACommit() && combination.fate().harm == Fate.Harm.WAITS;
-    boolean slow = meanwhile == Meanwhile.FORGETS || call == SpiCall.OPEN;
-    return BRIEF.multipliedBy(suspended && meanwhile.acquiresDuringTheCall() ? 25 : slow ? 4 : 2);
+    boolean suspended = call.isACommit() && combination.fault().effect == Fate.Effect.WAITS;
+    boolean slow = interference == Interference.FORGETS || call == SpiCall.OPEN;
+    return SHORT_TIMEOUT.multipliedBy(
+        suspended && interference.acquiresDuringTheCall() ? 25 : slow ? 4 : 2);
   }
 
   @Override
-  public void judge() {
+  public void verify() {
+    if (combination.restartsTheEngine()) {
+      Stream.of(feed, bystander)
+          .filter(it -> it != null)
+          .forEach(ObservedFeed::mayHaveLostItsJournal);
+    }
     Storage far = stage.far();
     ObservedFeed follower = registry.isClosed(far) ? null : feed;
-    if (follower != null && combination.situation() == Situation.WAITING) {
+    if (follower != null && combination.state() == StartState.WAITING) {
       mustWakeUp(follower);
     }
     writers.tryAll(combination.exchange().number());
     if (call == SpiCall.OPEN) {
-      // What a struck open has left half made may still be good enough to read.
-      writers.lead(far, Floor.NONE).commit(BatchKind.SMALL, PATIENT);
+      // What a disturbed open has left half made may still be good enough to read.
+      writers.lead(far, Floor.NONE).commit(BatchKind.SMALL, LONG_TIMEOUT);
+    }
+    ObservedFeed fresh = null;
+    if (combination.restartsTheEngine()) {
+      EveryCall.mustSucceed(registry, far, LONG_TIMEOUT);
+      // The earlier feed may have given up, and then a new one must take its place.
+      fresh = follower == null ? null : newFeed();
     }
     writers.leadNear();
     writers.commitNear(BatchKind.SMALL);
+    mustKeepUp(fresh);
     mustKeepUp(bystander);
     mustKeepUp(follower);
     if (!registry.isClosed(far)) {
       // A reply that was left on a connection would be taken for one of these.
       if (far instanceof HeadLookup) {
-        registry.readHead(far, BRIEF);
+        registry.readHead(far, SHORT_TIMEOUT);
       }
-      registry.read(far, BRIEF);
+      registry.read(far, SHORT_TIMEOUT);
     }
-    registry.mustBeExplained(stage.near(), PATIENT);
+    registry.mustBeExplained(stage.near(), LONG_TIMEOUT);
   }
 
   /** Comes before the next commit, which would wake a feed that has slept through the last. */
@@ -250,8 +281,8 @@ final class RecordScript implements TrialScript {
       if (TooLate.explains(failure)) {
         // Load may excuse silence, but not the gap that another commit shows if a change was lost.
         writers.commitNear(BatchKind.SMALL);
-        follower.follow(writers.committed(), PATIENT);
-        registry.mustBeExplained(stage.near(), PATIENT);
+        follower.follow(writers.committed(), LONG_TIMEOUT);
+        registry.mustBeExplained(stage.near(), LONG_TIMEOUT);
       }
       throw failure;
     }
@@ -259,7 +290,7 @@ final class RecordScript implements TrialScript {
 
   private void mustKeepUp(@Nullable ObservedFeed follower) {
     if (follower != null) {
-      follower.mustReach(writers.committed(), call.size(), PATIENT);
+      follower.mustReach(writers.committed(), call.size(), LONG_TIMEOUT);
     }
   }
 }

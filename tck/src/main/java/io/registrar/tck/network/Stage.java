@@ -24,14 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Stage implements AutoCloseable {
   final ObservedRegistry registry = new ObservedRegistry();
-  final AmbushProxy proxy;
+  final FaultProxy proxy;
 
   private final ProxiedEngine engine;
   private final StorageTarget target;
 
   /** Stands before the other, and makes a commit's outcome unknown before the call. */
-  private final @Nullable AmbushProxy prelude;
+  private final @Nullable FaultProxy doubtProxy;
 
+  private volatile @Nullable CutOffLeader cutOffLeader;
   private final Deque<Storage> opened = new ConcurrentLinkedDeque<>();
   private final AtomicReference<@Nullable Storage> near = new AtomicReference<>();
   private final AtomicReference<@Nullable Storage> far = new AtomicReference<>();
@@ -39,20 +40,20 @@ final class Stage implements AutoCloseable {
   /**
    * Starts the proxies.
    *
-   * @param decisive the exchange at which a small commit takes effect
+   * @param decisive the request at which the commit that is left in doubt takes effect
    */
   Stage(ProxiedEngine engine, StorageTarget target, Combination it, int decisive)
       throws IOException {
     this.engine = engine;
     this.target = target;
     proxy =
-        new AmbushProxy(engine.address(), new Ambush(it.exchange(), it.fate()), engine.errors());
-    boolean arrives = it.situation() == Situation.UNKNOWN_ARRIVED;
-    Fate fate = arrives ? Fate.REPLY_LOST_IN_AN_OUTAGE : Fate.LATE_IN_AN_OUTAGE;
-    Ambush doubt = new Ambush(new Exchange(decisive, decisive, 0), fate);
-    prelude =
-        it.situation().followsAnUnknownOutcome()
-            ? new AmbushProxy(proxy.address(), doubt, engine.errors())
+        new FaultProxy(
+            engine.address(), new FaultInjector(it.exchange(), it.fault()), engine.errors());
+    Fate fault = it.state().holdsARequest() ? Fate.LATE_IN_AN_OUTAGE : Fate.REPLY_LOST_IN_AN_OUTAGE;
+    FaultInjector doubt = FaultInjector.atRequest(decisive, fault);
+    doubtProxy =
+        it.state().followsAnUnknownOutcome()
+            ? new FaultProxy(proxy.address(), doubt, engine.errors())
             : null;
   }
 
@@ -81,22 +82,35 @@ final class Stage implements AutoCloseable {
   }
 
   /** Has a session of the far storage commit into an outage; answers whether that has ended it. */
-  boolean leaveInDoubt(ObservedSession session) {
-    if (prelude != null) {
-      prelude.ambush.resumed.complete(true);
-      prelude.ambush.arm();
-      session.commit(BatchKind.SMALL, TrialScript.BRIEF);
-      prelude.ambush.disarm();
-      prelude.heal();
+  boolean leaveInDoubt(ObservedSession session, BatchKind size) {
+    boolean injected = false;
+    if (doubtProxy != null) {
+      doubtProxy.injector.resumed.complete(true);
+      doubtProxy.injector.arm();
+      session.commit(size, TrialScript.SHORT_TIMEOUT.multipliedBy(size == BatchKind.SMALL ? 1 : 2));
+      injected = doubtProxy.injector.disarm();
+      doubtProxy.heal();
     }
-    return session.hasEnded();
+    // A commit that merely ran out of time is not in the state that was asked for.
+    return injected && session.hasEnded();
+  }
+
+  /** Opens the third storage, which is closed with the others. */
+  CutOffLeader openCutOffLeader() throws IOException {
+    try {
+      CutOffLeader leader = CutOffLeader.open(engine, target);
+      cutOffLeader = leader;
+      return leader;
+    } catch (StorageException e) {
+      throw mayNotFail(e);
+    }
   }
 
   /** Lets the held requests arrive. */
   void land() {
-    for (AmbushProxy each : new AmbushProxy[] {proxy, prelude}) {
-      if (each != null && each.ambush.struck.isDone()) {
-        AmbushedLink.land(each.ambush);
+    for (FaultProxy each : new FaultProxy[] {proxy, doubtProxy}) {
+      if (each != null && each.injector.injected.isDone()) {
+        FaultyLink.land(each.injector);
       }
     }
   }
@@ -108,17 +122,21 @@ final class Stage implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (proxy;
-        AmbushProxy first = prelude) {
-      proxy.giveWay();
+        FaultProxy first = doubtProxy) {
+      proxy.releaseAll();
       if (first != null) {
-        first.giveWay();
+        first.releaseAll();
       }
       opened.forEach(Storage::close);
+      CutOffLeader third = cutOffLeader;
+      if (third != null) {
+        third.close();
+      }
     }
   }
 
   private StorageTarget detoured() {
-    return engine.detour().through(target, (prelude == null ? proxy : prelude).address());
+    return engine.detour().through(target, (doubtProxy == null ? proxy : doubtProxy).address());
   }
 
   private Storage once(AtomicReference<@Nullable Storage> slot, StorageTarget way) {

@@ -6,7 +6,7 @@ import java.util.EnumSet;
  * The fifth list: what else happens, either while the call stands at its fault or after it has
  * ended. A held request lands after all of these. In an election, to acquire is to campaign.
  */
-enum Meanwhile {
+enum Interference {
   NOTHING("nothing"),
   HOLDER_COMMITS("the session that was acquired before commits"),
   RIVAL_ACQUIRES("another acquires"),
@@ -14,13 +14,14 @@ enum Meanwhile {
   MANY_COMMITS("another session acquires, and commits many times"),
   FORGETS("another session commits, and the engine forgets the earlier versions"),
   CLOSED("the storage is closed"),
+  ENGINE_RESTARTS("the engine is killed and started again"),
   THEN_RIVAL_ACQUIRES("after the call, another acquires"),
   THEN_RIVAL_COMMITS("after the call, another session acquires and commits"),
   THEN_GOES_ON("after the call, its caller tries again");
 
   private final String words;
 
-  Meanwhile(String words) {
+  Interference(String words) {
     this.words = words;
   }
 
