@@ -74,7 +74,9 @@ class ScheduledSecondsTest {
     check(first, steady().at() / 1000);
   }
 
-  /** A leader that is told to stop finishes its run, so no lock is left to wait for. */
+  /**
+   * A leader that is told to stop finishes its run, so only its lockAtLeastFor is left to wait for.
+   */
   private void restart(int instance, boolean inRun) throws Exception {
     boolean leads = leaderAt(inRun) == instance;
     long from = currentTimeMillis();
@@ -82,7 +84,8 @@ class ScheduledSecondsTest {
     cluster.process(instance).awaitExit();
     if (leads) {
       long led = cluster.awaitEvents(1, "leads", from).at();
-      faults.add(new Fault(STOP + (inRun ? " in a run" : " between runs"), from, led));
+      faults.add(
+          new Fault(STOP + (inRun ? " in a run" : " between runs"), from, led + AT_LEAST_MILLIS));
     }
     relaunch(instance);
   }
@@ -127,7 +130,7 @@ class ScheduledSecondsTest {
     assertThat(seconds).doesNotHaveDuplicates();
     assertThat(skipped)
         .filteredOn(second -> faults.stream().noneMatch(it -> it.covers(second)))
-        .as("seconds skipped without a fault, and not for the lock of a late run")
+        .as("seconds skipped outside %s, and not for the lock of a late run", faults)
         .allMatch(second -> wasLate(asked, second - 1));
   }
 
