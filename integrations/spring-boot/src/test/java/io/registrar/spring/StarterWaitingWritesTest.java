@@ -84,7 +84,10 @@ class StarterWaitingWritesTest {
     for (int id = 2; id <= 3; id++) { // at addresses where nobody listens
       start(id, "--registrar.address=http://127.0.0.1:" + FreePorts.next());
     }
-    WebInstance.awaitLeader(all); // a new log needs all of its members
+    // A new log needs all of its members. A standby of one of those two is never in order.
+    await()
+        .atMost(WebInstance.PATIENCE)
+        .until(() -> all.stream().anyMatch(one -> one.elector().registrar().isPresent()));
     all.subList(1, 3).forEach(other -> other.elector().standDown());
     assertThat(held.join().body()).isEqualTo("[0]");
     assertThat(first.elector().registrar()).isPresent();

@@ -1,6 +1,5 @@
 package io.registrar.spi.support;
 
-import io.registrar.internal.Daemons;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
@@ -88,7 +87,9 @@ public final class BackgroundFeed implements ChangeFeed {
       throw wasClosed();
     } else if (pending == null) {
       pending = new FutureTask<>(fetch);
-      Daemons.start(thread, pending);
+      Thread fetcher = new Thread(pending, thread);
+      fetcher.setDaemon(true);
+      fetcher.start();
     }
     return pending;
   }
