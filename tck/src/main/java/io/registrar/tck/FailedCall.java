@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  */
 enum FailedCall {
   OPEN("open", "6.2", "a registry opens", "2.2 6. 7."),
-  ACQUIRE("acquire", "3.1", "an acquire returns a session", "2.2 2.3 3. 4.1 5. 6.2 7."),
-  COMMIT("commit", "2.4", "a batch within the limits is committed", "1. 2. 5. 7."),
-  READ("read", "4.2", "a read returns a snapshot", "1. 2. 4. 5. 6.2 7.");
+  ACQUIRE("acquire", "3.1", "an acquire returns a session", "2.2 2.3 3. 4.1 5. 6.2 7. 11"),
+  COMMIT("commit", "2.4", "a batch within the limits is committed", "1. 2. 5. 7. 11"),
+  READ("read", "4.2", "a read returns a snapshot", "1. 2. 4. 5. 6.2 7. 11");
 
   /** The calls do not change the backend's exceptions, because tests examine those. */
   private static final Map<Throwable, FailedCall> THROWN =
