@@ -151,8 +151,10 @@
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
-              <!-- The starter has no public class, and Maven Central requires a Javadoc jar. -->
+              <!-- The starter has no public API, and Maven Central requires a Javadoc jar. -->
               <show>package</show>
+              <!-- With the internal packages left out, the tool fails on a type of theirs. -->
+              <excludePackageNames>none</excludePackageNames>
             </configuration>
           </plugin>
         </plugins>
