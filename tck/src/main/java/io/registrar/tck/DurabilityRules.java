@@ -46,6 +46,13 @@ interface DurabilityRules extends RuleGroup {
     for (int round = 0; round < 3; round++) {
       int acknowledged = streamUntilKilled(List.of(), last, random);
       last = mustHoldThrough(acknowledged, acknowledged + 1);
+      if (underTest().capabilities().contains(Capability.SHARED)) {
+        // A server may still finish the dead process's last commit, until an acquire fences it.
+        try (Storage storage = underTest().target().openSteadily()) {
+          RegistryUnderTest.lead(storage).close();
+        }
+        last = mustHoldThrough(last, acknowledged + 1);
+      }
     }
   }
 
