@@ -24,9 +24,6 @@ import java.util.function.BooleanSupplier;
  * in any case, and then more while the time lasts. Runs once.
  */
 public final class FaultEnumeration {
-  /** How often what is missing of the minimum is tried. */
-  private static final int ROUNDS = 8;
-
   private final ProxiedEngine engine;
   private final long seed;
   private final Optional<Duration> time;
@@ -114,21 +111,7 @@ public final class FaultEnumeration {
   }
 
   private void reachMinimum(TrialPlan plan) throws Exception {
-    List<Combination> missing = plan.missingFromMinimum();
-    for (int round = 0; round < ROUNDS && !missing.isEmpty(); round++) {
-      attempt(plan, missing, () -> true, 1);
-      missing = plan.missingFromMinimum();
-    }
-    if (!missing.isEmpty()) {
-      throw new MachineTooBusy(
-          String.format(
-              Locale.ROOT,
-              "%,d trials reached their exchange, and %,d of the minimum did not in %d rounds, such as %s; repeat the test",
-              plan.doneCount(),
-              missing.size(),
-              ROUNDS,
-              missing.get(0)));
-    }
+    plan.reachMinimum(missing -> attempt(plan, missing, () -> true, 1));
   }
 
   /** A trial that misses its exchange gets this many tries, unless each would take a restart. */

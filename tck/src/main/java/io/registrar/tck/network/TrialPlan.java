@@ -1,5 +1,6 @@
 package io.registrar.tck.network;
 
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.network.FaultTrial.Passed;
 import io.registrar.tck.network.FaultTrial.Result;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -22,6 +24,9 @@ import java.util.function.Function;
 final class TrialPlan {
   /** After so many misses on a calm machine, the call is taken not to have that exchange. */
   private static final int MISSES = 2;
+
+  /** After so many rounds in which the machine spoiled every trial, the test gives up. */
+  private static final int SPOILED_ROUNDS = 8;
 
   /** A combination has one item each of the calls, states, faults and interferences. */
   private static final int ITEMS = 4;
@@ -55,11 +60,41 @@ final class TrialPlan {
   private final Set<Combination> missed = new HashSet<>();
   private final Map<Object, Integer> misses = new HashMap<>();
 
+  /** Makes these trials, and records their results in the plan. */
+  interface Round {
+    void attempt(List<Combination> trials) throws Exception;
+  }
+
   TrialPlan(List<Combination> product, Random random) {
     shuffled = new ArrayList<>(product);
     Collections.shuffle(shuffled, random);
     candidates = new ArrayList<>(shuffled);
     candidates.sort(Comparator.comparing(TrialPlan::waitsForALease));
+  }
+
+  /**
+   * Repeats rounds until the minimum is covered. Misses on a calm machine do not use up the rounds,
+   * because they rule out exchanges, of which there are only so many.
+   *
+   * @throws MachineTooBusy if the rounds are used up
+   */
+  void reachMinimum(Round round) throws Exception {
+    int spoiled = 0;
+    for (var missing = missingFromMinimum(); !missing.isEmpty(); missing = missingFromMinimum()) {
+      if (spoiled == SPOILED_ROUNDS) {
+        throw new MachineTooBusy(
+            String.format(
+                Locale.ROOT,
+                "%,d trials reached their exchange, and %,d of the minimum did not in %d rounds, such as %s; repeat the test",
+                doneCount(),
+                missing.size(),
+                SPOILED_ROUNDS,
+                missing.get(0)));
+      }
+      int before = progress();
+      round.attempt(missing);
+      spoiled += progress() == before ? 1 : 0;
+    }
   }
 
   /** A few trials that would cover what the minimum still lacks; none once it is reached. */
@@ -135,6 +170,10 @@ final class TrialPlan {
             other -> place.equals(callInState(other)) || place.equals(exchangeOf(other)));
       }
     }
+  }
+
+  private synchronized int progress() {
+    return done.size() + misses.values().stream().mapToInt(it -> Math.min(it, MISSES)).sum();
   }
 
   private static List<Object> items(Combination it) {

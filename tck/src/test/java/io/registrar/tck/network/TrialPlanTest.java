@@ -1,7 +1,10 @@
 package io.registrar.tck.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.network.FaultTrial.Passed;
 import io.registrar.tck.network.FaultTrial.Result;
 import java.util.ArrayList;
@@ -65,6 +68,42 @@ class TrialPlanTest {
         .contains(race.fault());
   }
 
+  /** As on ZooKeeper, where a first exchange is a handshake or a ping, which no error answers. */
+  @Test
+  void exchangesThatCannotTakeAFaultAreNotBlamedOnTheMachine() {
+    List<Combination> product = product(SpiCall.OPEN.to(SpiCall.SESSION_CLOSE));
+    for (int seed = 0; seed < 5; seed++) {
+      TrialPlan opens = new TrialPlan(product, new Random(seed));
+      Set<Fate> injected = new HashSet<>();
+
+      TrialPlan.Round calm =
+          trials -> {
+            for (Combination it : trials) {
+              boolean error = it.fault().aftermath == Fate.Aftermath.ERROR;
+              if (error && it.exchange().number() == 1) {
+                opens.record(it, new Passed(Result.MISSED, 3));
+              } else {
+                opens.record(it, new Passed(Result.INJECTED, 3));
+                injected.add(it.fault());
+              }
+            }
+          };
+
+      assertThatCode(() -> opens.reachMinimum(calm)).doesNotThrowAnyException();
+      assertThat(injected).containsAll(FAULTS);
+    }
+  }
+
+  @Test
+  void aMachineThatSpoilsEveryTrialEndsTheRounds() {
+    TrialPlan.Round starved =
+        trials -> trials.forEach(it -> plan.record(it, new Passed(Result.STARVED, 0)));
+
+    assertThatThrownBy(() -> plan.reachMinimum(starved))
+        .isInstanceOf(MachineTooBusy.class)
+        .hasMessageContaining("0 trials reached their exchange");
+  }
+
   @Test
   void aTrialThatFailedUnderLoadMustItselfBeRepeated() {
     List<Combination> least = plan.missingFromMinimum();
@@ -117,8 +156,12 @@ class TrialPlanTest {
   }
 
   private static List<Combination> product() {
+    return product(CALLS);
+  }
+
+  private static List<Combination> product(Set<SpiCall> calls) {
     List<Combination> product = new ArrayList<>();
-    for (SpiCall call : CALLS) {
+    for (SpiCall call : calls) {
       for (StartState state : StartState.values()) {
         for (int number = 1; number <= 3 && state.fits(call); number++) {
           for (Fate fault : Fate.values()) {
