@@ -6,9 +6,7 @@ import io.registrar.leader.StorageSource;
 import io.registrar.spi.RegistryName;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +62,7 @@ record SparkSettings(
     }
     // A stream's filter would replace jdk.serialFilter.
     filter = ObjectInputFilter.merge(filter, ObjectInputFilter.Config.getSerialFilter());
-    createPrivately(work);
+    PrivateDirectory.create(work);
     Function<StorageSource, ElectorBuilder> elector =
         from -> {
           ElectorBuilder builder = LeaderElector.on(storage, work, from).name(name.text());
@@ -73,19 +71,6 @@ record SparkSettings(
     Duration retryFor = Duration.ofSeconds(20); // Spark gives up an unheard worker after 60
     return new SparkSettings(
         source, elector, admin, filter, Duration.ofSeconds(2), retryFor, recoverWithin(conf));
-  }
-
-  private static void createPrivately(Path directory) throws IOException {
-    if (Files.isDirectory(directory)) {
-      return;
-    }
-    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.createDirectories(
-          directory,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    } else {
-      Files.createDirectories(directory);
-    }
   }
 
   private static void checkCrashAddress(ElectorBuilder neverStarted, String address) {

@@ -24,6 +24,9 @@ enum SparkBuild {
   }
 
   List<Path> jars() throws IOException {
+    if (!Files.exists(list)) {
+      throw new IOException(list + " is missing; only bin/test --long fetches this build of Spark");
+    }
     return Stream.of(Files.readString(list).split(File.pathSeparator)).map(Path::of).toList();
   }
 }

@@ -57,18 +57,6 @@ public final class OwnerOnly {
     DurableNames.sync(parent);
   }
 
-  /** Creates a directory and its missing parents, all private. Syncs nothing. */
-  public static void createDirectories(Path directory) throws IOException {
-    if (Files.isDirectory(directory)) {
-      return;
-    }
-    Path parent = directory.toAbsolutePath().getParent();
-    if (parent != null) {
-      createDirectories(parent);
-    }
-    createDirectory(directory);
-  }
-
   /** Creates an empty file, which must not exist. */
   public static void createFile(Path file) throws IOException {
     create(file, FILE, trialFile(parent(file)), with -> Files.createFile(file, with));
@@ -98,7 +86,8 @@ public final class OwnerOnly {
     return path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 
-  private static void createDirectory(Path directory) throws IOException {
+  /** Creates a directory in an existing parent, unless it exists. Syncs nothing. */
+  static void createDirectory(Path directory) throws IOException {
     try {
       create(
           directory,

@@ -52,11 +52,10 @@ class OwnerOnlyTest {
 
   @Test
   void modesAreUsedWhereThereAreAny(@TempDir Path directory) throws IOException {
-    OwnerOnly.createDirectories(directory.resolve("a/b"));
+    OwnerOnly.makeDirectory(directory.resolve("a"));
     OwnerOnly.createFile(directory.resolve("file"));
 
     assertThat(mode(directory.resolve("a"))).isEqualTo("rwx------");
-    assertThat(mode(directory.resolve("a/b"))).isEqualTo("rwx------");
     assertThat(mode(directory.resolve("file"))).isEqualTo("rw-------");
     assertThat(mode(OwnerOnly.createTempFile(directory, "a", "b"))).isEqualTo("rw-------");
   }
@@ -80,11 +79,9 @@ class OwnerOnlyTest {
   @Test
   void aDirectoryHandsItsAclDown() throws IOException {
     // Not makeDirectory, which also syncs: Jimfs cannot open a directory.
-    OwnerOnly.createDirectories(withAcls.resolve("a/b"));
+    OwnerOnly.createDirectory(withAcls.resolve("a"));
 
-    for (String name : List.of("a", "a/b")) {
-      assertPrivate(withAcls.resolve(name), FILE_INHERIT, DIRECTORY_INHERIT);
-    }
+    assertPrivate(withAcls.resolve("a"), FILE_INHERIT, DIRECTORY_INHERIT);
   }
 
   @Test
@@ -118,7 +115,6 @@ class OwnerOnlyTest {
   void whatAnOperatorCreatedIsUsedAsItIs() throws IOException {
     for (Path directory : List.of(withAcls, withNeither)) {
       OwnerOnly.makeDirectory(directory);
-      OwnerOnly.createDirectories(directory);
       OwnerOnly.open(Files.createFile(directory.resolve("audit")), APPEND).close();
     }
 
@@ -134,7 +130,6 @@ class OwnerOnlyTest {
             () -> OwnerOnly.open(path, APPEND).close(),
             () -> OwnerOnly.createFile(path),
             () -> OwnerOnly.makeDirectory(path),
-            () -> OwnerOnly.createDirectories(path),
             () -> PendingFile.of(path).close());
 
     for (var creation : creations) {

@@ -1,0 +1,54 @@
+package io.registrar.spark;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
+import java.util.List;
+
+/** Creates a directory that only its owner can use, by POSIX modes or else by an ACL. */
+final class PrivateDirectory {
+  private PrivateDirectory() {}
+
+  /** A directory that exists keeps its rights, which an operator may have chosen. */
+  static void create(Path directory) throws IOException {
+    if (Files.isDirectory(directory)) {
+      return;
+    }
+    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.createDirectories(
+          directory,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      return;
+    }
+    Files.createDirectories(directory);
+    try {
+      restrict(directory);
+    } catch (IOException e) {
+      Files.delete(directory); // the next start would take it for an operator's
+      throw new IOException(
+          directory + " must be for its owner only; create it yourself: " + e.getMessage(), e);
+    }
+  }
+
+  private static void restrict(Path directory) throws IOException {
+    AclFileAttributeView view = Files.getFileAttributeView(directory, AclFileAttributeView.class);
+    if (view == null) {
+      throw new IOException("its file system has neither POSIX modes nor ACLs");
+    }
+    view.setAcl(
+        List.of(
+            AclEntry.newBuilder()
+                .setType(AclEntryType.ALLOW)
+                .setPrincipal(view.getOwner())
+                .setPermissions(EnumSet.allOf(AclEntryPermission.class))
+                .setFlags(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT)
+                .build()));
+  }
+}
