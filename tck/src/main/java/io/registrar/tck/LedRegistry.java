@@ -128,6 +128,9 @@ final class LedRegistry {
     } catch (StorageException refused) {
       Assertions.assertNotNull(refused.getMessage(), "a refusal says why");
       return true;
+    } catch (RegistryContents.RepeatedKey changedIntoAnother) {
+      // Like any other changed byte, this may be left for the registrar to detect.
+      return false;
     } catch (RuntimeException | Error e) {
       throw new AssertionError(what + ", and the storage threw " + e + ", which nobody expects", e);
     }

@@ -45,8 +45,16 @@ record RegistryContents(long version, Header header, SortedMap<RecordKey, Stored
 
   static void take(StoredRecord next, Map<RecordKey, StoredRecord> into) {
     if (into.put(next.key(), next) != null) {
-      Assertions.fail(
-          "a snapshot gave the record " + shown(next) + " twice: do its pages overlap?");
+      throw new RepeatedKey(next);
+    }
+  }
+
+  /** A snapshot gave two records with one key. */
+  static final class RepeatedKey extends AssertionError {
+    private static final long serialVersionUID = 1L;
+
+    RepeatedKey(StoredRecord second) {
+      super("a snapshot gave the record " + shown(second) + " twice: do its pages overlap?");
     }
   }
 
