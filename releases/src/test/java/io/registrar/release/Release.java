@@ -28,7 +28,8 @@ public enum Release {
   SIXTH("044760f"),
   SEVENTH("36e527b"),
   V1_0_0("3c81d95"),
-  V1_1_0("f1aa403");
+  V1_1_0("f1aa403"),
+  V1_2_0("d96520c");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
