@@ -25,6 +25,7 @@ final class EntryDecoder {
    * The record's array is kept.
    *
    * @throws IllegalArgumentException if it cannot be decoded; the message names it
+   * @throws DecodingError if an error other than a full heap has stopped the decoding
    */
   RecordEntry decode(StoredRecord record) {
     RecordType<?> type = types.get(record.key().kind());
@@ -36,11 +37,27 @@ final class EntryDecoder {
     RecordEntry entry =
         RecordEntry.of(
             sharesKind ? record : new StoredRecord(new RecordKey(kind, key.id()), record.value()));
-    if (type != null && type.codec() instanceof JsonCodec<?> json && json.isBuiltIn()) {
-      Records.valueOf(entry, type);
-    } else if (type != null) {
-      watched.execute(() -> Records.valueOf(entry, type));
+    if (type != null) {
+      requireValue(entry, type);
     }
     return entry;
+  }
+
+  private void requireValue(RecordEntry entry, RecordType<?> type) {
+    try {
+      if (type.codec() instanceof JsonCodec<?> json && json.isBuiltIn()) {
+        Records.valueOf(entry, type);
+      } else {
+        watched.execute(() -> Records.valueOf(entry, type));
+      }
+    } catch (IllegalArgumentException e) {
+      Error error = DecodingError.behind(e);
+      if (error != null) {
+        throw DecodingError.of(entry.key(), error);
+      }
+      throw e;
+    } catch (Error e) {
+      throw DecodingError.of(entry.key(), e);
+    }
   }
 }

@@ -30,9 +30,6 @@ public final class RecordType<V> {
   private record Expiring<V>(
       Expiry<V> when, Duration grace, Optional<Function<V, Operation<?>>> operation) {}
 
-  /** A chain of causes can be a circle. */
-  private static final int MAX_CAUSES = 32;
-
   private final String kind;
   private final Codec<V> codec;
   private final Function<V, String> id;
@@ -201,20 +198,6 @@ public final class RecordType<V> {
 
   V decode(byte[] bytes) {
     return codec.decode(isolated(bytes));
-  }
-
-  /**
-   * Throws the error that has caused a failure to decode, since it says nothing about the bytes.
-   * Jackson wraps whatever a constructor throws. A failed assertion is a verdict on the value.
-   */
-  static void throwIfCausedByError(RuntimeException failure) {
-    Throwable cause = failure;
-    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
-      if (cause instanceof Error error && !(error instanceof AssertionError)) {
-        throw error;
-      }
-      cause = cause.getCause();
-    }
   }
 
   byte[] encode(V value, byte @Nullable [] previous) {

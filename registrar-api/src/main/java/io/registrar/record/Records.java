@@ -92,12 +92,15 @@ public final class Records {
     try {
       return entry.value(type);
     } catch (RuntimeException e) {
-      RecordType.throwIfCausedByError(e);
+      Error error = DecodingError.behind(e);
+      if (error instanceof OutOfMemoryError) {
+        throw error;
+      }
       throw new IllegalArgumentException(
           "the record "
               + entry.key()
               + " cannot be read: "
-              + (e instanceof IllegalArgumentException ? e.getMessage() : e)
+              + (error != null ? error : e instanceof IllegalArgumentException ? e.getMessage() : e)
               + "; it begins with "
               + entry.beginning(),
           e);

@@ -35,6 +35,8 @@ public final class RecordsLoader {
   private final Queue<RecordKey> unreadable = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable IllegalArgumentException> failure =
       new AtomicReference<>();
+  private final Queue<RecordKey> stopped = new ConcurrentLinkedQueue<>();
+  private final AtomicReference<@Nullable DecodingError> error = new AtomicReference<>();
   private List<StoredRecord> chunk = new ArrayList<>(CHUNK);
 
   /**
@@ -83,6 +85,10 @@ public final class RecordsLoader {
     decoding.add(CompletableFuture.completedFuture(decode(takeChunk())));
     List<RecordEntry> entries = new ArrayList<>();
     decoding.forEach(part -> entries.addAll(resultOf(part)));
+    DecodingError firstError = error.get();
+    if (firstError != null) {
+      throw new DecodingError(stopped, firstError.getCause());
+    }
     IllegalArgumentException first = failure.get();
     if (first != null) {
       throw new UnreadableRecordsException(unreadable, first);
@@ -142,7 +148,14 @@ public final class RecordsLoader {
         failure.compareAndSet(null, e); // join() would rethrow a copy with another message
       }
       unreadable.add(record.key());
-      return RecordEntry.of(record);
+    } catch (DecodingError e) {
+      if (dispensable.contains(record.key())) {
+        unreadable.add(record.key());
+      } else {
+        error.compareAndSet(null, e);
+        stopped.add(record.key());
+      }
     }
+    return RecordEntry.of(record);
   }
 }

@@ -33,17 +33,19 @@ public final class UnreadableRecordsException extends IllegalArgumentException {
     if (keys.size() == 1) {
       return String.valueOf(first.getMessage());
     }
-    String some =
-        keys.stream()
-            .sorted()
-            .limit(NAMED)
-            .map(RecordKey::toString)
-            .collect(Collectors.joining(", "));
     return first.getMessage()
         + "; in all "
         + keys.size()
         + " records cannot be read: "
-        + some
-        + (keys.size() > NAMED ? ", ..." : "");
+        + some(keys);
+  }
+
+  /** The first few keys, for a message. */
+  static String some(Collection<RecordKey> keys) {
+    return keys.stream()
+        .sorted()
+        .limit(NAMED)
+        .map(RecordKey::toString)
+        .collect(Collectors.joining(", ", "", keys.size() > NAMED ? ", ..." : ""));
   }
 }
