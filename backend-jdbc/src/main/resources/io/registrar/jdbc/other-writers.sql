@@ -69,8 +69,10 @@ select rolname as writer, nspname as schema, relname as relation, attname as "co
   case when grantor not in (0, relowner) then pg_get_userbyid(grantor) end as grantor,
   grantor <> 0 and not has_schema_privilege(grantor, relnamespace, 'USAGE') as shut_out,
   membership,
-  -- Whose rights it takes to revoke it. Before version 16, the grantor of a membership may have been dropped.
-  (select r.rolname from pg_roles r where r.oid = case when membership then admitted_by else grantor end) as revoker,
+  -- Whose rights it takes to revoke it. Before version 16, anybody with CREATEROLE may end a membership, whereas its
+  -- grantor may have lost that right.
+  case when not membership then pg_get_userbyid(grantor)
+    when current_setting('server_version_num')::int >= 160000 then pg_get_userbyid(admitted_by) end as revoker,
   pg_get_userbyid(relowner) as relation_owner,
   -- From version 15 on, the schema public belongs to a role that stands for the database's owner.
   pg_get_userbyid(

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The warning about other roles, in the set-ups that matter most. */
@@ -29,8 +31,8 @@ class OtherWritersTest {
   }
 
   static List<String> neededRoles(String warning) {
-    return List.of(
-        warning.replaceFirst("(?s).* the rights of (.*?)\\. Have such .*", "$1").split(", ", -1));
+    Matcher roles = Pattern.compile("(?s) the rights of (.*?)\\. Have such ").matcher(warning);
+    return roles.find() ? List.of(roles.group(1).split(", ", -1)) : List.of();
   }
 
   @Test
@@ -71,6 +73,31 @@ class OtherWritersTest {
         }
       }
       assertThat(run).hasSizeGreaterThan(1).endsWith("opened");
+    }
+  }
+
+  /** Before version 16 the grantor needs CREATEROLE; from then on, the admin option. */
+  @Test
+  void aMembershipCanBeEndedAfterItsGrantorHasLostCreaterole() throws Exception {
+    String master = roles.master();
+    roles.open(master).close();
+    String grantor = roles.role("createrole");
+    boolean old = Integer.parseInt(database.sql("show server_version_num").get(0)) < 160000;
+    if (!old) {
+      database.sql("grant pg_write_all_data to " + grantor + " with admin option");
+    }
+    String writer = roles.role("");
+    database.sql("set role " + grantor + "; grant pg_write_all_data to " + writer + "; reset role");
+    database.sql("alter role " + grantor + " nocreaterole");
+    try {
+      String warning = warnings(master).get(0);
+
+      database.sql(remedy(warning));
+
+      assertThat(warning).contains(old ? "or have CREATEROLE. " : "or have the rights of \"");
+      assertThat(warnings(master)).isEmpty();
+    } finally {
+      database.sql("drop role " + writer + ", " + grantor); // all databases share the roles
     }
   }
 

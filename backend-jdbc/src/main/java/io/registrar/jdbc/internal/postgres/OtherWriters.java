@@ -43,14 +43,23 @@ final class OtherWriters {
                 .sorted()
                 .collect(Collectors.joining(", "))
             + ". If one is meant to, make it a member of the masters' role. To take the rights"
-            + " away, one must be a superuser or have the rights of "
-            + grants.stream()
-                .flatMap(it -> it.needs().stream())
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(", "))
+            + " away, one must be a superuser or have "
+            + neededRights(grants)
             + ". Have such an administrator run: "
             + String.join("; ", remedy(grants)));
+  }
+
+  private static String neededRights(List<WriteGrant> grants) {
+    List<String> rights = new ArrayList<>();
+    if (grants.stream().anyMatch(it -> it.revoker().isEmpty())) {
+      rights.add("CREATEROLE");
+    }
+    List<String> roles =
+        grants.stream().flatMap(it -> it.needs().stream()).distinct().sorted().toList();
+    if (!roles.isEmpty()) {
+      rights.add("the rights of " + String.join(", ", roles));
+    }
+    return String.join(" and ", rights);
   }
 
   private static Set<String> remedy(List<WriteGrant> grants) {

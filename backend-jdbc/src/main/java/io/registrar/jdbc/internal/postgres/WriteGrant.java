@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param closedSchema the relation's schema, if the grantor may no longer use it
  * @param membership whether it is the grantee's membership in {@code pg_write_all_data}
  * @param borrower our own role, if it writes the relation without a right of its own
- * @param revoker who gave it, and so can take it back; empty if that role is gone
+ * @param revoker who gave it, and so can take it back; empty if it takes {@code CREATEROLE} instead
  * @param needs the roles whose rights it takes to run the remedy
  */
 record WriteGrant(
