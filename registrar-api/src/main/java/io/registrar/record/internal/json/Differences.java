@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.lang.reflect.Array;
-import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.chrono.ChronoZonedDateTime;
@@ -64,6 +63,17 @@ final class Differences {
     }
   }
 
+  /** Kept, because the JVM builds a class's components anew at each call. */
+  private static final ClassValue<List<RecordComponent>> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+          List<RecordComponent> components = List.of(type.getRecordComponents());
+          components.forEach(it -> it.getAccessor().trySetAccessible());
+          return components;
+        }
+      };
+
   private final JsonMapping mapping;
 
   // Objects may refer back to their owners.
@@ -88,6 +98,9 @@ final class Differences {
     if (back == null) {
       return new Lost(path, put, null);
     }
+    if (isPlainNumber(put) && isPlainNumber(back) && put.toString().equals(back.toString())) {
+      return null;
+    }
     if (put instanceof Record && put.getClass() == back.getClass()) {
       return inRecord(path, put, back);
     }
@@ -111,6 +124,14 @@ final class Differences {
     boolean mayNameField = mapping.hasModules() && put.getClass() == back.getClass();
     Lost inField = mayNameField ? unwritten(path, put, back) : null;
     return inField != null ? inField : new Lost(path, put, back);
+  }
+
+  /** What a number of no declared type is put or decoded as; it has no field that could be lost. */
+  private static boolean isPlainNumber(Object value) {
+    return value instanceof Long
+        || value instanceof Integer
+        || value instanceof Double
+        || value.getClass() == BigDecimal.class;
   }
 
   /** Equal JSON says nothing about what the serializer leaves out of both. */
@@ -175,14 +196,13 @@ final class Differences {
   }
 
   private @Nullable Lost inRecord(String path, Object put, Object back) {
-    for (RecordComponent component : put.getClass().getRecordComponents()) {
+    for (RecordComponent component : COMPONENTS.get(put.getClass())) {
       Object before;
       Object after;
       try {
-        component.getAccessor().setAccessible(true);
         before = component.getAccessor().invoke(put);
         after = component.getAccessor().invoke(back);
-      } catch (ReflectiveOperationException | InaccessibleObjectException e) {
+      } catch (ReflectiveOperationException e) {
         return isSame(put, back) ? null : new Lost(path, put, back);
       }
       String deeper = (path.isEmpty() ? "" : path + ".") + component.getName();
