@@ -15,14 +15,9 @@ import org.jspecify.annotations.Nullable;
  * RequestFingerprint} would miss, because it hashes only the elements. A field is content if the
  * elements are known to be elsewhere: in a complete superclass of Java's, such as {@code HashMap},
  * or in another field. In any other class, nothing tells content from the structure that holds the
- * elements.
+ * elements. The fields of a library's class are its own bookkeeping, such as a multimap's key.
  */
 final class CollectionFields extends ClassValue<CollectionFields.Own> {
-  /** The fields of these libraries' wrappers and views, such as a multimap's key, are ignored. */
-  private static final List<String> LIBRARIES =
-      List.of(
-          "com.google.common.", "kotlin.", "scala.", "org.apache.commons.", "org.springframework.");
-
   record Own(List<Part> fields, boolean inheritsElements) {}
 
   @Override
@@ -30,7 +25,7 @@ final class CollectionFields extends ClassValue<CollectionFields.Own> {
     List<Part> fields = new ArrayList<>();
     Class<?> owner = type;
     for (; !RequestFields.isJavas(owner); owner = Objects.requireNonNull(owner.getSuperclass())) {
-      if (LIBRARIES.stream().noneMatch(owner.getName()::startsWith)) {
+      if (!Libraries.isWellKnown(owner)) {
         for (Field field : owner.getDeclaredFields()) {
           if (RequestFields.isLasting(field) && field.trySetAccessible()) {
             fields.add(Part.of(field));
@@ -53,7 +48,9 @@ final class CollectionFields extends ClassValue<CollectionFields.Own> {
       return;
     }
     for (Part field : others) {
-      if (RequestFields.counts(field.field()) && field.in(container) != null) {
+      if (RequestFields.counts(field.field())
+          && field.in(container) != null
+          && !Libraries.has(field.field().getDeclaringClass())) {
         throw RequestFields.unfit(
             container.getClass(),
             "only its elements would count, and not its field '"
