@@ -88,6 +88,10 @@ final class ElectorLoop {
         : Optional.empty();
   }
 
+  boolean awaitsAddress() {
+    return !options.address().isDone();
+  }
+
   CompletableFuture<LeaderEnd> ended() {
     return ended;
   }

@@ -144,6 +144,15 @@ public class LeaderElector implements AutoCloseable {
     return loop.registrar();
   }
 
+  /**
+   * Whether the {@linkplain ElectorBuilder#address(CompletableFuture) address} is still to come.
+   * This master cannot lead before that, so code that runs on the way there must not wait for the
+   * lead. Does not block.
+   */
+  public boolean awaitsAddress() {
+    return loop.awaitsAddress();
+  }
+
   /** Whether this master leads, and whether it is in order, or why not. Does not block. */
   public LeaderHealth health() {
     return state.health();

@@ -21,7 +21,9 @@ class LateAddressTest {
   @Test
   void theElectionAndTheRegistryGetTheAddress() throws Exception {
     try (LeaderElector elector = start()) {
+      assertThat(elector.awaitsAddress()).isTrue();
       address.complete("http://late");
+      assertThat(elector.awaitsAddress()).isFalse();
       assertThat(leads.get(1, TimeUnit.MINUTES).master().address()).isEqualTo("http://late");
       assertThat(elector.leader().orElseThrow().address()).isEqualTo("http://late");
     }
