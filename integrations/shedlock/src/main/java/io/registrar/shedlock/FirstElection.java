@@ -7,6 +7,7 @@ import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +28,7 @@ final class FirstElection {
   private final LeaderElector elector;
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
   private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicBoolean skippedBeforeAddress = new AtomicBoolean();
   private @Nullable Deadline waitEnds; // guarded by this
   private volatile boolean over;
 
@@ -34,13 +36,24 @@ final class FirstElection {
     this.elector = elector;
   }
 
-  /** Waits if nobody has led yet. Returns whether the request for this lock may go on. */
+  /**
+   * Waits if nobody has led yet, but could. Returns whether the request for this lock may go on.
+   */
   boolean admits(String id) {
     if (over || elector.registrar().isPresent()) {
       if (waiting.get() > 0) { // this run may be over before a waiting request wakes up
         seen.add(id);
       }
       return true;
+    }
+    if (elector.awaitsAddress()) { // the caller may be the thread that is to supply it
+      if (!skippedBeforeAddress.getAndSet(true)) {
+        LOG.info(
+            "the lock '{}' is not granted, because the elector has no address yet; ask once the"
+                + " application has started; further such skips are not logged",
+            id);
+      }
+      return false;
     }
     waiting.incrementAndGet();
     try {
