@@ -62,6 +62,16 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider, Auto
   }
 
   /**
+   * Grants no more locks, for good. The runs that hold one can still extend and release it. This is
+   * the first step of {@link #close}, for a shutdown that must not block yet. Idempotent.
+   *
+   * @return whether any run still holds a lock
+   */
+  public boolean stopGranting() {
+    return desk.runs.refuseMore();
+  }
+
+  /**
    * Grants no more locks, and waits up to 15 seconds for the runs that hold one. Closing the
    * elector does that too, so this is only for a shutdown that has other steps in between.
    * Idempotent.

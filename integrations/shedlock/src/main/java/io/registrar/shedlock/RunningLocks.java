@@ -68,8 +68,15 @@ final class RunningLocks {
     all().stream().filter(run -> run.latestEnd <= moment).forEach(Run::end);
   }
 
+  /** Lets no run begin. Returns whether any is under way. */
+  synchronized boolean refuseMore() {
+    closed = true;
+    return !runs.isEmpty();
+  }
+
   /** Lets no run begin, and waits for those that have. Returns whether all have ended. */
   boolean close(Duration most) {
+    refuseMore();
     boolean ended = awaitNone(Deadline.after(most));
     endBy(Long.MAX_VALUE);
     return ended;
@@ -77,7 +84,6 @@ final class RunningLocks {
 
   /** A run can release its lock only while this instance leads. */
   private synchronized boolean awaitNone(Deadline deadline) {
-    closed = true;
     while (!runs.isEmpty() && elector.registrar().isPresent() && !deadline.hasPassed()) {
       Uninterruptibly.await(
           deadline.atMost(Duration.ofMillis(250)),

@@ -117,6 +117,28 @@ class LockLifeCycleTest {
   }
 
   @Test
+  void aRequestBeforeTheAddressNeitherWaitsNorUsesUpTheWait() {
+    var address = new CompletableFuture<String>();
+    electors.add(LeaderElector.on("memory", work, memory::open).address(address).start());
+    var locks = new RegistrarLockProvider(electors.get(0));
+    assertThat(lock(locks, "a")).isEmpty();
+    address.complete("http://late");
+    lock(locks, "a").orElseThrow().unlock();
+  }
+
+  @Test
+  void aProviderThatStopsGrantingLetsItsRunExtendAndRelease() throws Exception {
+    LeaderElector elector = start(memory);
+    var locks = new RegistrarLockProvider(elector);
+    SimpleLock running = lock(locks, "a").orElseThrow();
+    assertThat(locks.stopGranting()).isTrue();
+    assertThat(lock(locks, "b")).isEmpty();
+    running.extend(ofDays(1), ZERO).orElseThrow().unlock();
+    assertThat(locks.stopGranting()).isFalse();
+    assertThat(elector.current(PATIENCE).count(StoredLock.TYPE)).isZero();
+  }
+
+  @Test
   void ofTheRequestsThatWaitForOneLockOnlyOneGoesOn() throws Exception {
     memory.cutOff();
     var election = new FirstElection(start(memory));

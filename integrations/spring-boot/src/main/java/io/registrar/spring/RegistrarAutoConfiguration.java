@@ -122,7 +122,8 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
 
   @Override
   public void stop() {
-    ForwardingBeans.afterWrites(context, elector()::standDown);
+    LeaderElector elector = elector();
+    LockShutdown.afterRuns(context, () -> ForwardingBeans.afterWrites(context, elector::standDown));
   }
 
   @Override

@@ -2,17 +2,15 @@ package io.registrar.spring;
 
 import io.registrar.leader.LeaderElector;
 import io.registrar.shedlock.RegistrarLockProvider;
+import java.util.Collection;
 import net.javacrumbs.shedlock.core.LockProvider;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.context.event.ContextClosedEvent;
 
 /** Gives ShedLock its locks if the application has added {@code registrar-shedlock}. */
 @AutoConfiguration(after = RegistrarAutoConfiguration.class)
@@ -30,19 +28,24 @@ final class ShedLockAutoConfiguration {
     return new RegistrarLockProvider(elector);
   }
 
-  /**
-   * Before the elector's stop, during which writes are held back, because runs may take seconds.
-   */
   @Bean
-  ApplicationListener<ContextClosedEvent> registrarLockShutdown(
-      ApplicationContext context, ObjectProvider<RegistrarLockProvider> providers) {
-    return new ApplicationListener<>() {
-      @Override
-      public void onApplicationEvent(ContextClosedEvent event) {
-        if (event.getApplicationContext() == context) {
-          providers.forEach(RegistrarLockProvider::close);
-        }
-      }
-    };
+  LockShutdown registrarLockShutdown(ApplicationContext context) {
+    return new LockShutdown(
+        context,
+        () -> stopGranting(context),
+        () -> ownProviders(context).forEach(RegistrarLockProvider::close));
+  }
+
+  private static boolean stopGranting(ApplicationContext context) {
+    boolean held = false;
+    for (RegistrarLockProvider provider : ownProviders(context)) {
+      held |= provider.stopGranting();
+    }
+    return held;
+  }
+
+  /** The providers of a parent context outlive this one. */
+  private static Collection<RegistrarLockProvider> ownProviders(ApplicationContext context) {
+    return context.getBeansOfType(RegistrarLockProvider.class).values();
   }
 }

@@ -13,9 +13,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.SpringApplication;
@@ -59,6 +62,8 @@ class StarterLifecycleTest {
       context.pause();
       context.restart();
       assertThat(elector.registrar()).isPresent();
+      var wanted = new LockConfiguration(Instant.now(), "a", Duration.ofMinutes(1), Duration.ZERO);
+      context.getBean(LockProvider.class).lock(wanted).orElseThrow().unlock();
     }
   }
 
