@@ -177,7 +177,7 @@ class ScheduledStopTest {
       var child = new SpringApplicationBuilder(configuration).web(WebApplicationType.NONE);
       child
           .initializers(it -> it.setParent(context))
-          .run("--registrar.forward.enabled=false")
+          .run("--spring.config.name=none", "--registrar.forward.enabled=false")
           .close();
       lock(context.getBean(LockProvider.class), "a").orElseThrow().unlock();
     }
