@@ -49,6 +49,7 @@ final class ElectorState implements ElectorView {
   final Observers observers = new Observers(calls);
   final HealthMonitor monitor;
   final OtherApplication otherApplication;
+  final List<Supplier<Optional<String>>> addedWarnings = new CopyOnWriteArrayList<>();
   final StandingCell standing;
   private final LocalCopy copy;
   private final Object announcing = new Object();
@@ -97,6 +98,11 @@ final class ElectorState implements ElectorView {
   public void showAs(String address) {
     shownAs = Optional.of(address);
     announce();
+  }
+
+  @Override
+  public void warnOf(Supplier<Optional<String>> source) {
+    addedWarnings.add(source);
   }
 
   void announce() {

@@ -165,7 +165,11 @@ public class LeaderElector implements AutoCloseable {
    * ElectorBuilder#application another application}. Does not block.
    */
   public List<String> warnings() {
-    return Stream.concat(state.otherApplication.warning().stream(), state.calls.warnings().stream())
+    return Stream.of(
+            state.otherApplication.warning().stream(),
+            state.calls.warnings().stream(),
+            state.addedWarnings.stream().flatMap(source -> source.get().stream()))
+        .flatMap(warnings -> warnings)
         .toList();
   }
 
