@@ -70,12 +70,14 @@ class StarterTlsTest {
       HttpResponse<String> refused = plain.post("/echo", "");
       assertThat(refused.statusCode()).as("without the trust store").isEqualTo(503);
       assertThat(refused.body()).contains("https://127.0.0.1:" + leader.port());
+      assertThat(plain.elector().warnings())
+          .anySatisfy(it -> assertThat(it).contains("forwarded", leader.port(), "SSLHandshake"));
+      await().atMost(WebInstance.PATIENCE).until(() -> plain.elector().health().isInOrder());
     }
   }
 
   private static WebInstance handOverUntil(Predicate<WebInstance> wanted, List<WebInstance> all) {
     for (int tries = 0; tries < 30; tries++) {
-      // The one without TLS is out of order while another leads.
       WebInstance leader =
           await()
               .atMost(WebInstance.PATIENCE)

@@ -29,6 +29,7 @@ final class Forwarder {
   private final LeaderConnections connections;
   private final WaitingWrites waiting;
   private final Duration hold;
+  private final FailedForwards failed;
   private final OwnApplication application;
 
   Forwarder(
@@ -36,12 +37,14 @@ final class Forwarder {
       LeaderConnections connections,
       WaitingWrites waiting,
       Duration hold,
+      FailedForwards failed,
       OwnApplication application) {
     this.application = application;
     this.leader = leader;
     this.connections = connections;
     this.waiting = waiting;
     this.hold = hold;
+    this.failed = failed;
   }
 
   /**
@@ -80,6 +83,7 @@ final class Forwarder {
       } catch (UnavailableException e) {
         if (System.nanoTime() - begun >= hold.toNanos()) {
           LOG.warn("{} found no leader: {}", request, e.getMessage());
+          failed.note(request.host(), e);
           String detail =
               "No leader can take the request for now: " + e.getMessage() + ". Try again.";
           Problem.unchanged(503, detail).send(response);
@@ -112,6 +116,7 @@ final class Forwarder {
         connections.invitedBy(address, request.host(), request.contextPath())) {
       if (request.relay(connection, response)) {
         waiting.moved();
+        failed.passed(request.host());
       }
     }
   }

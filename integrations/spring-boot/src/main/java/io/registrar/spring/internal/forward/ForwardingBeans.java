@@ -1,6 +1,7 @@
 package io.registrar.spring.internal.forward;
 
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.spring.internal.OwnApplication;
 import io.registrar.spring.internal.RegistrarProperties;
 import jakarta.servlet.DispatcherType;
@@ -9,6 +10,7 @@ import jakarta.servlet.MultipartConfigElement;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -82,9 +84,24 @@ public final class ForwardingBeans {
 
   @Bean
   @Lazy(false) // no bean asks for it
-  ReachMonitor registrarReachMonitor(
-      LeaderElector elector, LeaderConnections connections, RegistrarProperties given) {
-    return new ReachMonitor(elector, connections, ReachMonitor.patienceWith(given)).start();
+  ReachMonitor registrarReachMonitor(LeaderElector elector, RegistrarProperties given) {
+    return new ReachMonitor(elector, ReachMonitor.patienceWith(given)).start();
+  }
+
+  @Bean
+  FailedForwards registrarFailedForwards() {
+    return new FailedForwards();
+  }
+
+  /** Apart from the filters, which the web server makes before the elector should exist. */
+  @Bean
+  @Lazy(false) // no bean asks for it
+  InitializingBean registrarForwardWarnings(LeaderElector elector, FailedForwards failed) {
+    return () -> {
+      if (elector instanceof ElectorView.Source source) { // a test may have put a mock in its place
+        source.view().warnOf(failed::warning);
+      }
+    };
   }
 
   @Bean
@@ -123,6 +140,7 @@ public final class ForwardingBeans {
       ApplicationContext context,
       WriteGate gate,
       LeaderConnections connections,
+      FailedForwards failed,
       RegistrarProperties given) {
     Environment settings = context.getEnvironment();
     RegistrarProperties.Forward forward = given.forward();
@@ -134,6 +152,7 @@ public final class ForwardingBeans {
             connections,
             new WaitingWrites(mostWaiting),
             forward.hold(),
+            failed,
             OwnApplication.of(given, settings));
     var exempt = new ExemptPaths(forward.exempt(), context);
     var registration =

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -58,16 +59,15 @@ final class LeaderConnection implements AutoCloseable {
     this.leader = leader;
     this.serverName = serverName;
     this.keep = keep;
-    boolean secure = "https".equals(leader.getScheme());
-    int port = leader.getPort() >= 0 ? leader.getPort() : secure ? 443 : 80;
     try {
       socket.setTcpNoDelay(true);
       socket.setKeepAlive(true);
       socket.setSoTimeout(ASK_MILLIS);
-      socket.connect(new InetSocketAddress(leader.getHost(), port), ASK_MILLIS);
-      if (secure) {
+      connect(socket, leader);
+      if (isSecure(leader)) {
         String name = serverName.isEmpty() ? leader.getHost() : serverName;
-        var secured = (SSLSocket) tls.sockets(serverName).createSocket(socket, name, port, true);
+        var secured =
+            (SSLSocket) tls.sockets(serverName).createSocket(socket, name, portOf(leader), true);
         http.bind(checked(secured), socket);
       } else {
         http.bind(socket);
@@ -76,6 +76,18 @@ final class LeaderConnection implements AutoCloseable {
       socket.close();
       throw e;
     }
+  }
+
+  static void connect(Socket socket, URI leader) throws IOException {
+    socket.connect(new InetSocketAddress(leader.getHost(), portOf(leader)), ASK_MILLIS);
+  }
+
+  private static boolean isSecure(URI leader) {
+    return "https".equals(leader.getScheme());
+  }
+
+  private static int portOf(URI leader) {
+    return leader.getPort() >= 0 ? leader.getPort() : isSecure(leader) ? 443 : 80;
   }
 
   private SSLSocket checked(SSLSocket socket) throws IOException {

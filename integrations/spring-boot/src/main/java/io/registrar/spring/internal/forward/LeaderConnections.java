@@ -3,6 +3,7 @@ package io.registrar.spring.internal.forward;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.List;
@@ -44,13 +45,14 @@ final class LeaderConnections implements AutoCloseable {
   }
 
   /**
-   * Connects, and sends nothing.
+   * Connects, and sends nothing. A server's kernel accepts a connection however busy the server is,
+   * whereas Tomcat needs a request thread for a handshake of TLS.
    *
    * @throws UnavailableException if that fails
    */
-  void requireReachable(URI leader) throws UnavailableException {
-    try {
-      new LeaderConnection(leader, "", tls, used -> false).close();
+  static void requireReachable(URI leader) throws UnavailableException {
+    try (Socket socket = new Socket()) {
+      LeaderConnection.connect(socket, leader);
     } catch (IOException e) {
       throw unreachable(leader, e);
     }

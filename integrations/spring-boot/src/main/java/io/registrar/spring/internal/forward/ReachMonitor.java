@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a standby out of order while it cannot connect to the leader's address. A dead leader is
- * named until its lease ends, so only one that stays unreachable for longer counts. An instance
+ * Takes a standby out of order while the leader's address accepts no TCP connection. A dead leader
+ * is named until its lease ends, so only one that stays unreachable for longer counts. An instance
  * that has never reached a leader has no such doubt in its favour.
  */
 final class ReachMonitor implements AutoCloseable {
@@ -38,7 +38,6 @@ final class ReachMonitor implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(ReachMonitor::daemon);
   private final LeaderElector elector;
-  private final LeaderConnections connections;
   private final Duration patience;
 
   // Confined to the thread.
@@ -51,9 +50,8 @@ final class ReachMonitor implements AutoCloseable {
   /**
    * @param patience for how long one leader may be unreachable
    */
-  ReachMonitor(LeaderElector elector, LeaderConnections connections, Duration patience) {
+  ReachMonitor(LeaderElector elector, Duration patience) {
     this.elector = elector;
-    this.connections = connections;
     this.patience = patience;
   }
 
@@ -92,7 +90,7 @@ final class ReachMonitor implements AutoCloseable {
 
   private void check(Candidate leader) {
     try {
-      connections.requireReachable(LeaderAddress.of(leader));
+      LeaderConnections.requireReachable(LeaderAddress.of(leader));
       everReached = true;
       forget();
     } catch (UnavailableException e) {

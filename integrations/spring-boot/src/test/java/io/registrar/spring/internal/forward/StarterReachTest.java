@@ -8,18 +8,47 @@ import io.registrar.memory.SharedMemory;
 import io.registrar.tck.fault.internal.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.ssl.SslBundles;
-import org.springframework.context.support.GenericApplicationContext;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A standby that cannot connect to the address of its leader. */
 class StarterReachTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
   @TempDir Path work;
+
+  /** The server never shakes hands or answers, like one whose request threads are all busy. */
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "https"})
+  void aBusyLeaderLeavesEvenANewStandbyInOrder(String scheme) throws Exception {
+    SharedMemory memory = new SharedMemory();
+    try (var busy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        LeaderElector leader =
+            LeaderElector.on("memory", work.resolve("a"), memory::open)
+                .address(scheme + "://127.0.0.1:" + busy.getLocalPort())
+                .start()) {
+      leader.awaitLead(LONG);
+      busy.setSoTimeout((int) LONG.toMillis());
+      try (LeaderElector standby =
+              LeaderElector.on("memory", work.resolve("b"), memory::open).start();
+          var monitor = new ReachMonitor(standby, Duration.ZERO)) {
+        await().atMost(LONG).until(() -> standby.health().isInOrder());
+        monitor.start();
+        // The second probe shows that the first has been judged.
+        try (Socket first = busy.accept();
+            Socket second = busy.accept()) {
+          assertThat(standby.health().isInOrder()).as(standby.health().explanation()).isTrue();
+          assertThat(first.getInputStream().readAllBytes()).isEmpty();
+          assertThat(second.getInputStream().readAllBytes()).isEmpty();
+        }
+      }
+    }
+  }
 
   @Test
   void itIsOutOfOrderAndNamesTheAddressUntilThatAnswers() throws Exception {
@@ -31,14 +60,7 @@ class StarterReachTest {
       leader.awaitLead(LONG);
       try (LeaderElector standby =
               LeaderElector.on("memory", work.resolve("b"), memory::open).start();
-          var context = new GenericApplicationContext();
-          var connections =
-              new LeaderConnections(
-                  new LeaderTls(
-                      "",
-                      context.getBeanFactory().getBeanProvider(SslBundles.class),
-                      context.getEnvironment()));
-          var monitor = new ReachMonitor(standby, connections, Duration.ofHours(1))) {
+          var monitor = new ReachMonitor(standby, Duration.ofHours(1))) {
         await().atMost(LONG).until(() -> standby.health().isInOrder());
         monitor.start();
         await().atMost(LONG).until(() -> standby.health().explanation().contains(closed));
