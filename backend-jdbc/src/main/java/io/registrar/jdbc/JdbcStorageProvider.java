@@ -16,6 +16,7 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,12 +28,7 @@ import java.util.function.UnaryOperator;
  * docs/jdbc.md} says what the server has to guarantee.
  */
 public final class JdbcStorageProvider implements StorageProvider {
-  static final StorageOption<DatabaseAddress> URL =
-      StorageOption.of(
-          "jdbc_url",
-          "jdbc:postgresql://HOST/DATABASE",
-          "URL of PostgreSQL, MariaDB (jdbc:mariadb:) or MySQL (jdbc:mysql:), without a password.",
-          JdbcStorageProvider::readUrl);
+  static final StorageOption<DatabaseAddress> URL = urlWith(Map.of());
 
   static final StorageOption<String> USER =
       StorageOption.text("jdbc_user", "NAME", "Login name, unless the URL has one.");
@@ -72,6 +68,7 @@ public final class JdbcStorageProvider implements StorageProvider {
           "System identifier of a replacement server to accept, after a restore or" + " upgrade.",
           Long::valueOf);
 
+  private final StorageOption<DatabaseAddress> url;
   private final UnaryOperator<DatabaseAddress> detour;
   private final Optional<LoginSupply> supply;
 
@@ -82,10 +79,14 @@ public final class JdbcStorageProvider implements StorageProvider {
 
   /** Simulates another release, by exchanging the dialect. */
   JdbcStorageProvider(UnaryOperator<DatabaseAddress> detour) {
-    this(detour, Optional.empty());
+    this(URL, detour, Optional.empty());
   }
 
-  private JdbcStorageProvider(UnaryOperator<DatabaseAddress> detour, Optional<LoginSupply> supply) {
+  private JdbcStorageProvider(
+      StorageOption<DatabaseAddress> url,
+      UnaryOperator<DatabaseAddress> detour,
+      Optional<LoginSupply> supply) {
+    this.url = url;
     this.detour = detour;
     this.supply = supply;
   }
@@ -107,11 +108,28 @@ public final class JdbcStorageProvider implements StorageProvider {
   /** As {@link #withPassword}, for a user that changes too. A user in the URL may override it. */
   public static JdbcStorageProvider withLogin(JdbcLogin login) {
     LoginSupply supply = new LoginSupply(Objects.requireNonNull(login, "login"));
-    return new JdbcStorageProvider(UnaryOperator.identity(), Optional.of(supply));
+    return new JdbcStorageProvider(URL, UnaryOperator.identity(), Optional.of(supply));
+  }
+
+  /** See {@link DriverProperties}. */
+  JdbcStorageProvider with(Map<String, String> driverProperties) {
+    return new JdbcStorageProvider(urlWith(Map.copyOf(driverProperties)), detour, supply);
+  }
+
+  private static StorageOption<DatabaseAddress> urlWith(Map<String, String> driverProperties) {
+    return StorageOption.of(
+        "jdbc_url",
+        "jdbc:postgresql://HOST/DATABASE",
+        "URL of PostgreSQL, MariaDB (jdbc:mariadb:) or MySQL (jdbc:mysql:), without a password.",
+        text -> readUrl(text, driverProperties));
+  }
+
+  static DatabaseAddress readUrl(String text) {
+    return readUrl(text, Map.of());
   }
 
   /** Chooses the dialect. */
-  static DatabaseAddress readUrl(String text) {
+  private static DatabaseAddress readUrl(String text, Map<String, String> driverProperties) {
     String url = text.strip();
     if (url.split("[?&]", -1)[0].contains("@") || url.matches("(?is)(.*[?&;])?password=.*")) {
       throw new UseOtherOptionException(
@@ -119,8 +137,8 @@ public final class JdbcStorageProvider implements StorageProvider {
               + " {jdbc_password_file}=PATH");
     }
     return url.startsWith("jdbc:mariadb:") || url.startsWith("jdbc:mysql:")
-        ? new MySqlDialect(url).address()
-        : new PostgresDialect(url, TableVersion.ALL).address();
+        ? new MySqlDialect(url, driverProperties).address()
+        : new PostgresDialect(url, TableVersion.ALL, driverProperties).address();
   }
 
   /** A lease that expires before it can be renewed would make leadership flap. */
@@ -150,7 +168,7 @@ public final class JdbcStorageProvider implements StorageProvider {
   @Override
   public List<StorageOption<?>> options() {
     return List.of(
-        URL, USER, PASSWORD_FILE, POOL_SIZE, FETCH_SIZE, CONNECT_TIMEOUT, LEASE, ACCEPT_SYSTEM);
+        url, USER, PASSWORD_FILE, POOL_SIZE, FETCH_SIZE, CONNECT_TIMEOUT, LEASE, ACCEPT_SYSTEM);
   }
 
   /** A configured database may always hold one. */

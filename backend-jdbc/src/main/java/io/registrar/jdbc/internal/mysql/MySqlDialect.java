@@ -12,6 +12,7 @@ import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -33,16 +34,23 @@ public final class MySqlDialect implements Dialect {
   private static final Set<Integer> DAMAGE = Set.of(1034, 1194, 1712, 1877);
 
   private final MySqlUrl url;
+  private final Map<String, String> driverProperties;
   private final MySqlDriver driver;
   private final MySqlProbe probe;
   private final DatabaseAddress address;
 
+  public MySqlDialect(String text) {
+    this(text, Map.of());
+  }
+
   /**
+   * @param driverProperties what the driver gets beside the URL
    * @throws IllegalArgumentException if the URL cannot be used, or no driver is there for it
    */
-  public MySqlDialect(String text) {
+  public MySqlDialect(String text, Map<String, String> driverProperties) {
+    this.driverProperties = driverProperties;
     url = MySqlUrl.parse(text);
-    driver = MySqlDriver.find(text, url);
+    driver = MySqlDriver.find(text, url, driverProperties);
     probe = new MySqlProbe(url, driver);
     address = new DatabaseAddress(this, text, String.join(",", url.hosts()) + "/" + url.database());
   }
@@ -63,6 +71,7 @@ public final class MySqlDialect implements Dialect {
   public Connection logIn(
       DatabaseAddress host, Properties credentials, RegistryName registry, Deadline deadline)
       throws SQLException {
+    driverProperties.forEach(credentials::putIfAbsent);
     return driver.logIn(host, credentials, deadline);
   }
 

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeoutException;
 /**
  * MariaDB's driver or MySQL's, whichever is on the class path. Neither is needed to compile.
  *
- * @param understood the driver's own reading of the URL, by names in lower case
+ * @param understood the driver's own reading of the URL and properties, by names in lower case
  */
 record MySqlDriver(Driver driver, String scheme, Map<String, String> understood) {
   static final String NEEDS_TLS =
@@ -38,21 +38,17 @@ record MySqlDriver(Driver driver, String scheme, Map<String, String> understood)
   private static final String MYSQL = "jdbc:mysql:";
 
   /**
-   * @throws IllegalArgumentException if there is none, or it would ignore a request for TLS
+   * @param beside the properties that logins will add. They are a pool's, which may hold words that
+   *     its driver ignores, so they can settle what the URL asks for but are no request themselves
+   * @throws IllegalArgumentException if there is none, or it would ignore the URL's request for TLS
    */
-  static MySqlDriver find(String text, MySqlUrl url) {
-    MySqlDriver found =
-        (text.startsWith(MYSQL)
-                ? load("com.mysql.cj.jdbc.Driver", MYSQL, url)
-                : Optional.<MySqlDriver>empty())
-            .or(() -> load("org.mariadb.jdbc.Driver", MARIADB, url))
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "no driver for it is on the class path: add org.mariadb.jdbc:mariadb-java-client,"
-                            + " or, for jdbc:mysql:, com.mysql:mysql-connector-j"));
+  static MySqlDriver find(String text, MySqlUrl url, Map<String, String> beside) {
+    MySqlDriver found = choose(text, url, beside);
     Optional<String> request = MySqlTls.of(url).request();
-    if (request.isPresent() && !found.requiresTls()) {
+    if (request.isPresent()
+        && !found.requiresTls()
+        && !MySqlTls.of(beside).isWaived()
+        && !choose(text, url, Map.of()).requiresTls()) {
       throw new IllegalArgumentException(
           request.get()
               + " asks for TLS, but "
@@ -63,12 +59,27 @@ record MySqlDriver(Driver driver, String scheme, Map<String, String> understood)
     return found;
   }
 
-  private static Optional<MySqlDriver> load(String type, String scheme, MySqlUrl url) {
+  private static MySqlDriver choose(String text, MySqlUrl url, Map<String, String> beside) {
+    return (text.startsWith(MYSQL)
+            ? load("com.mysql.cj.jdbc.Driver", MYSQL, url, beside)
+            : Optional.<MySqlDriver>empty())
+        .or(() -> load("org.mariadb.jdbc.Driver", MARIADB, url, beside))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "no driver for it is on the class path: add org.mariadb.jdbc:mariadb-java-client,"
+                        + " or, for jdbc:mysql:, com.mysql:mysql-connector-j"));
+  }
+
+  private static Optional<MySqlDriver> load(
+      String type, String scheme, MySqlUrl url, Map<String, String> beside) {
+    Properties given = new Properties();
+    given.putAll(beside);
     try {
       Driver driver = Class.forName(type).asSubclass(Driver.class).getConstructor().newInstance();
       Map<String, String> understood = new HashMap<>();
       for (DriverPropertyInfo property :
-          driver.getPropertyInfo(urlOf(scheme, url, url.hosts().get(0)), new Properties())) {
+          driver.getPropertyInfo(urlOf(scheme, url, url.hosts().get(0)), given)) {
         understood.put(
             property.name.toLowerCase(Locale.ROOT), Objects.toString(property.value, ""));
       }

@@ -2,6 +2,7 @@ package io.registrar.jdbc.internal.mysql;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -33,12 +34,21 @@ record MySqlTls(List<String> parameters) {
     return new MySqlTls(List.of(url.parameters().split("[?&;]")));
   }
 
+  static MySqlTls of(Map<String, String> properties) {
+    return new MySqlTls(
+        properties.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue()).toList());
+  }
+
+  /** Whether a parameter says that TLS is off or optional. */
+  boolean isWaived() {
+    return parameters.stream()
+        .filter(it -> Set.of("sslmode", "usessl").contains(name(it)))
+        .anyMatch(MySqlTls::waives);
+  }
+
   /** The name of a parameter that asks for TLS, as it was written. */
   Optional<String> request() {
-    boolean waived =
-        parameters.stream()
-            .filter(it -> Set.of("sslmode", "usessl").contains(name(it)))
-            .anyMatch(MySqlTls::waives);
+    boolean waived = isWaived();
     return parameters.stream()
         .filter(
             it ->

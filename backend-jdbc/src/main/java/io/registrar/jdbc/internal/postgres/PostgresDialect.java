@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -37,14 +38,22 @@ public final class PostgresDialect implements Dialect {
   private final PostgresUrl url;
   private final DatabaseAddress address;
   private final List<TableVersion> tables;
+  private final Map<String, String> driverProperties;
   private final ServerClock clock = new ServerClock();
   private final Set<String> warnedOfReadOnly = ConcurrentHashMap.newKeySet();
 
+  public PostgresDialect(String url, List<TableVersion> tables) {
+    this(url, tables, Map.of());
+  }
+
   /**
    * @param tables the versions of the tables that are known, from the oldest
+   * @param driverProperties what the driver gets beside the URL
    * @throws IllegalArgumentException if the driver does not accept the URL
    */
-  public PostgresDialect(String url, List<TableVersion> tables) {
+  public PostgresDialect(
+      String url, List<TableVersion> tables, Map<String, String> driverProperties) {
+    this.driverProperties = driverProperties;
     this.url = new PostgresUrl(url);
     this.tables = tables;
     this.address = this.url.address(this);
@@ -64,6 +73,7 @@ public final class PostgresDialect implements Dialect {
   public Connection logIn(
       DatabaseAddress host, Properties properties, RegistryName registry, Deadline deadline)
       throws SQLException {
+    driverProperties.forEach(properties::putIfAbsent);
     String seconds = Long.toString(1 + deadline.timeoutMillis() / 1000);
     PGProperty.LOGIN_TIMEOUT.set(
         properties, String.format(Locale.ROOT, "%.3f", deadline.timeoutMillis() / 1000.0));

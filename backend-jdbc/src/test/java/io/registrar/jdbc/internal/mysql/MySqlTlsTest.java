@@ -3,7 +3,10 @@ package io.registrar.jdbc.internal.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A URL that asks for TLS, in anybody's words, never connects in clear text. */
@@ -49,5 +52,24 @@ class MySqlTlsTest {
       assertThat(new MySqlDialect(scheme + "//h/d?" + parameters).hosts().get(0).url())
           .contains(parameters);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a=b, requireSSL, true",
+    "a=b, trustStorePassword, a&socketFactory=b",
+    "serverSslCert=ca.pem, sslMode, verify-full",
+    "serverSslCert=ca.pem, sslMode, disable"
+  })
+  void whatAPoolConnectsWithIsAcceptedAndStaysOutOfTheUrl(String url, String name, String value) {
+    String text = "jdbc:mariadb://h:3306/d?" + url;
+    assertThat(new MySqlDialect(text, Map.of(name, value)).hosts().get(0).url()).isEqualTo(text);
+  }
+
+  @Test
+  void otherPropertiesDoNotExcuseTheUrl() {
+    Map<String, String> beside = Map.of("trustStoreType", "PKCS12");
+    assertThatThrownBy(() -> new MySqlDialect("jdbc:mariadb://h/d?requireSSL=true", beside))
+        .hasMessageContaining("requireSSL asks for TLS");
   }
 }
