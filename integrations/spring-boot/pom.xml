@@ -62,6 +62,12 @@
       <artifactId>backend-jdbc</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- The classes of PostgreSQL's driver name these annotations; the compiler wants to see them. -->
+    <dependency>
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>

@@ -46,8 +46,10 @@ final class BootDatabase {
   }
 
   private final Function<Detail, Optional<String>> details;
+  private final Class<?> source;
 
-  private BootDatabase(Function<Detail, Optional<String>> details) {
+  private BootDatabase(Function<Detail, Optional<String>> details, Class<?> source) {
+    this.source = source;
     this.details = details.andThen(value -> value.filter(text -> !text.isEmpty()));
   }
 
@@ -60,12 +62,15 @@ final class BootDatabase {
         .flatMap(name -> ofBean(ClassUtils.resolveClassName(name, loader), context).stream())
         .findFirst()
         .orElseGet(
-            () -> new BootDatabase(it -> Optional.ofNullable(settings.getProperty(it.property))));
+            () ->
+                new BootDatabase(
+                    it -> Optional.ofNullable(settings.getProperty(it.property)),
+                    Environment.class));
   }
 
   private static Optional<BootDatabase> ofBean(Class<?> type, ApplicationContext context) {
     return Optional.ofNullable(context.getBeanProvider(type).getIfAvailable())
-        .map(bean -> new BootDatabase(detail -> ask(type, bean, detail)));
+        .map(bean -> new BootDatabase(detail -> ask(type, bean, detail), bean.getClass()));
   }
 
   private static Optional<String> ask(Class<?> type, Object bean, Detail detail) {
@@ -88,6 +93,12 @@ final class BootDatabase {
                         + " of TLS. If it needs the rest, say the same in spring.datasource.url, username or password.",
                     pool,
                     name));
+  }
+
+  /** Whether a bean gives the details, other than the one that Boot makes of the properties. */
+  boolean replacesTheProperties() {
+    return source != Environment.class
+        && !source.getSimpleName().equals("PropertiesJdbcConnectionDetails");
   }
 
   /** The messages do not quote it, since it may hold a password in any form. */

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -22,33 +21,19 @@ record LoginUrl(String text) {
         .filter(one -> nameOf(one).equals(name) && one.contains("="))
         .reduce((earlier, later) -> later)
         .map(one -> one.substring(one.indexOf('=') + 1))
-        .map(value -> isDecoded() ? decode(name, value) : value);
+        .map(value -> decode(name, value));
   }
 
-  Map<String, String> allParameters() {
-    Map<String, String> all = new LinkedHashMap<>();
+  /** What the driver reads from this URL and from properties that are given beside it. */
+  Map<String, String> merged(Map<String, String> beside) {
+    Map<String, String> all = new LinkedHashMap<>(beside);
     parameters()
-        .filter(one -> one.contains("="))
-        .forEach(one -> all.put(one.split("=", 2)[0], parameter(nameOf(one)).orElseThrow()));
-    return all;
-  }
-
-  /** This URL with settings that were given beside it, of which the driver would take the same. */
-  LoginUrl with(Map<String, String> beside) {
-    Map<String, String> taken = new LinkedHashMap<>(beside);
-    if (!yieldsToProperties()) {
-      taken.keySet().removeAll(parameters().map(one -> one.split("=", 2)[0]).toList());
+        .map(one -> one.split("=", 2))
+        .forEach(one -> all.put(one[0], one.length == 1 ? "" : decode(one[0], one[1])));
+    if (yieldsToProperties()) {
+      all.putAll(beside);
     }
-    StringBuilder url = new StringBuilder(text);
-    taken.forEach(
-        (name, value) -> {
-          Assert.isTrue(
-              isDecoded() || !value.contains("&"),
-              "the pool's " + name + " has a &, which MariaDB's driver cannot take in a URL");
-          url.append(url.indexOf("?") < 0 ? '?' : '&').append(name).append('=');
-          url.append(isDecoded() ? URLEncoder.encode(value, UTF_8) : value);
-        });
-    return new LoginUrl(url.toString());
+    return all;
   }
 
   String without(Set<String> names) {
@@ -61,8 +46,13 @@ record LoginUrl(String text) {
     return text.startsWith("jdbc:mysql:");
   }
 
-  private boolean isDecoded() {
-    return !text.startsWith("jdbc:mariadb:");
+  /** This URL as MariaDB's driver understands it. */
+  LoginUrl forMariaDb() {
+    return new LoginUrl(text.replaceFirst("^jdbc:mysql:", "jdbc:mariadb:"));
+  }
+
+  boolean isPostgres() {
+    return text.startsWith("jdbc:postgresql:");
   }
 
   private Stream<String> parameters() {
@@ -75,7 +65,10 @@ record LoginUrl(String text) {
   }
 
   /** Checked first, because the decoder's message would quote the password. */
-  private static String decode(String name, String value) {
+  private String decode(String name, String value) {
+    if (text.startsWith("jdbc:mariadb:")) {
+      return value;
+    }
     Assert.isTrue(
         !value.matches("(?s).*%(?!\\p{XDigit}{2}).*"),
         "the " + name + " in the database's URL has a % that must be written as %25");

@@ -1,42 +1,50 @@
 package io.registrar.spring;
 
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
+import org.postgresql.PGProperty;
 
 /**
- * The driver's settings for TLS and logins that the application gives its connection pool beside
- * the URL. Registrar sends the same password, so it must check the server as strictly.
+ * Chooses, among the settings that the pool gives its driver, those for TLS and logins. Registrar
+ * sends the same password, so it must check the server as strictly. The others stay behind, since
+ * they could move the tables to another schema or change how statements run.
  */
 final class PoolSecurity {
-  private static final String PREFIX = "spring.datasource.";
-
   /** Parts of the names of such settings, in the drivers of PostgreSQL, MariaDB and MySQL. */
   private static final Pattern SECURES =
       Pattern.compile(
-          "(?i).*(ssl|tls|trust|keystore|keypassword|cert|cipher|fips|gss|channelbinding|auth|publickey).*");
+          "(?i).*(ssl|tls|trust|keystore|keypassword|pemkey|cert|cipher|fips|gss|scram|channelbinding|auth|publickey).*");
 
   private PoolSecurity() {}
 
-  /** By their names, as the driver spells them. */
-  static Map<String, String> of(Binder settings) {
-    Map<String, String> all = new TreeMap<>();
-    for (String map : List.of("hikari.data-source-properties", "tomcat.db-properties")) {
-      settings.bind(PREFIX + map, Bindable.mapOf(String.class, String.class)).ifBound(all::putAll);
-    }
-    for (String list : List.of("tomcat.connection-properties", "dbcp2.connection-properties")) {
-      for (String one : settings.bind(PREFIX + list, String.class).orElse("").split(";", -1)) {
-        String[] parts = one.strip().split("=", 2);
-        all.put(parts[0], parts.length == 2 ? parts[1] : "");
-      }
-    }
-    settings
-        .bind(PREFIX + "hikari.jdbc-url", String.class)
-        .ifBound(url -> all.putAll(new LoginUrl(url).allParameters()));
-    all.keySet().removeIf(name -> !SECURES.matcher(name).matches());
-    return all;
+  static Map<String, String> among(Map<String, String> settings, LoginUrl url) {
+    Map<String, String> taken = new HashMap<>(settings);
+    taken.keySet().removeIf(name -> !SECURES.matcher(name).matches() && !isForAPlugin(name, url));
+    return taken;
+  }
+
+  /** A plugin for logins or TLS reads settings of its own, which mean nothing to the driver. */
+  private static boolean isForAPlugin(String name, LoginUrl url) {
+    return url.isPostgres()
+        ? !name.isEmpty() && PGProperty.forName(name) == null
+        : name.contains(".");
+  }
+
+  /** A plugin that supplies the password would override the one that Registrar was given. */
+  static Map<String, String> withoutPasswordPlugin(Map<String, String> settings) {
+    Map<String, String> taken = new HashMap<>(settings);
+    taken.entrySet().removeIf(it -> suppliesThePassword(it.getKey(), it.getValue()));
+    return taken;
+  }
+
+  /** MySQL's settings may instead name a method of login, or a class of the driver's for one. */
+  private static boolean suppliesThePassword(String name, String value) {
+    return switch (name) {
+      case "authenticationPluginClassName" -> true;
+      case "authenticationPlugins", "defaultAuthenticationPlugin" ->
+          value.contains(".") && !value.strip().startsWith("com.mysql.");
+      default -> false;
+    };
   }
 }

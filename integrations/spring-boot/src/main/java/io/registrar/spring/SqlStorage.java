@@ -1,5 +1,6 @@
 package io.registrar.spring;
 
+import io.registrar.jdbc.DriverProperties;
 import io.registrar.jdbc.JdbcLogin;
 import io.registrar.jdbc.JdbcStorageProvider;
 import io.registrar.leader.ElectorBuilder;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.Assert;
 
@@ -32,14 +32,19 @@ final class SqlStorage {
         login == null || !options.containsKey(PASSWORD_FILE),
         "a JdbcLogin bean supplies the password: leave out registrar.options.jdbc-password-file");
     OptionSpelling spelling = PropertySpelling.STORAGE;
+    Map<String, String> driverProperties = Map.of();
     if (!options.containsKey(URL)) {
       BootDatabase database = BootDatabase.of(context);
-      options.put(
-          URL,
-          database
-              .url()
-              .with(PoolSecurity.of(Binder.get(context.getEnvironment())))
-              .without(Set.of("user", "password")));
+      var pool = new ActivePool(context, database);
+      LoginUrl url = database.url();
+      driverProperties = PoolSecurity.among(pool.driverSettings(), url);
+      if (options.containsKey(PASSWORD_FILE) || login != null) {
+        driverProperties = PoolSecurity.withoutPasswordPlugin(driverProperties);
+      }
+      if (!driverProperties.isEmpty()) { // only the pool's driver is sure to understand them
+        url = pool.understood(url);
+      }
+      options.put(URL, url.without(Set.of("user", "password")));
       spelling = name -> name.equals(URL) ? BootDatabase.URL : PropertySpelling.STORAGE.of(name);
       if (options.containsKey(USER) || options.containsKey(PASSWORD_FILE) || login != null) {
         database.user().ifPresent(user -> options.putIfAbsent(USER, user));
@@ -53,6 +58,9 @@ final class SqlStorage {
     }
     JdbcStorageProvider provider =
         login == null ? new JdbcStorageProvider() : JdbcStorageProvider.withLogin(login);
+    if (!driverProperties.isEmpty()) {
+      provider = DriverProperties.addedTo(provider, driverProperties);
+    }
     return LeaderElector.on(provider, Path.of(given.workDir()), options).spelling(spelling);
   }
 }

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -49,24 +48,6 @@ class StarterLoginUrlTest {
     assertThatThrownBy(of(url)::url)
         .hasMessageContaining("spring.datasource.username")
         .hasMessageNotContaining("xy");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "postgresql://h/d, hikari.data-source-properties.sslmode=verify-full, ?sslmode=verify-full",
-    "postgresql://h/d, hikari.data-source-properties.sslrootcert=/a b, ?sslrootcert=%2Fa+b",
-    "postgresql://h/d, hikari.data-source-properties.socketTimeout=5, ''",
-    "postgresql://h/d?sslmode=require, hikari.data-source-properties.sslmode=disable, ''",
-    "postgresql://h/d, dbcp2.connection-properties=a=1;ssl=true, ?ssl=true",
-    "mariadb://h/d?a=1, hikari.data-source-properties.sslMode=verify-full, &sslMode=verify-full",
-    "mysql://h/d?sslMode=DISABLED, tomcat.db-properties.sslMode=VERIFY_CA, &sslMode=VERIFY_CA"
-  })
-  void thePoolsSettingsOfTlsAreAddedAsTheDriverWouldTakeThem(
-      String url, String pool, String added) {
-    var context = new GenericApplicationContext();
-    TestPropertyValues.of("spring.datasource." + pool).applyTo(context);
-    var settings = PoolSecurity.of(Binder.get(context.getEnvironment()));
-    assertThat(new LoginUrl("jdbc:" + url).with(settings).text()).isEqualTo("jdbc:" + url + added);
   }
 
   private static BootDatabase of(String url) {
