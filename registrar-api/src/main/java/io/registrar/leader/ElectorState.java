@@ -100,11 +100,6 @@ final class ElectorState implements ElectorView {
     announce();
   }
 
-  @Override
-  public void warnOf(Supplier<Optional<String>> source) {
-    addedWarnings.add(source);
-  }
-
   void announce() {
     synchronized (announcing) {
       election().ifPresent(election -> calls.run(Place.ELECTION, () -> election.announce(shown())));

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -171,6 +172,16 @@ public class LeaderElector implements AutoCloseable {
             state.addedWarnings.stream().flatMap(source -> source.get().stream()))
         .flatMap(warnings -> warnings)
         .toList();
+  }
+
+  /**
+   * Adds a source of the embedder's own to {@link #warnings}, for the rest of this elector's life.
+   *
+   * @param source gives a sentence for operators while something is wrong; it is called from any
+   *     thread, and must neither block nor throw
+   */
+  public void warnOf(Supplier<Optional<String>> source) {
+    state.addedWarnings.add(Objects.requireNonNull(source, "source"));
   }
 
   /**

@@ -39,9 +39,6 @@ public interface ElectorView {
   /** Shows this master to operators under another address than to its clients. */
   void showAs(String address);
 
-  /** Adds a source to {@link LeaderElector#warnings}. It must not block. */
-  void warnOf(Supplier<Optional<String>> source);
-
   /**
    * Runs a listener now, and whenever a storage was opened or a term has begun. It must not block.
    *

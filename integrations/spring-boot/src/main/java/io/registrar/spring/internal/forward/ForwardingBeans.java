@@ -1,7 +1,6 @@
 package io.registrar.spring.internal.forward;
 
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.spring.internal.RegistrarProperties;
 import java.time.Duration;
 import org.springframework.beans.factory.InitializingBean;
@@ -80,11 +79,7 @@ public final class ForwardingBeans {
   @Bean
   @Lazy(false) // no bean asks for it
   InitializingBean registrarForwardWarnings(LeaderElector elector, FailedForwards failed) {
-    return () -> {
-      if (elector instanceof ElectorView.Source source) { // a test may have put a mock in its place
-        source.view().warnOf(failed::warning);
-      }
-    };
+    return () -> elector.warnOf(failed::warning);
   }
 
   @Bean
