@@ -19,8 +19,10 @@
 
   <modules>
     <module>bom</module>
+    <module>fixtures/junit</module>
     <module>registrar-api</module>
     <module>tck-fault</module>
+    <module>fixtures/servers</module>
     <module>tck</module>
     <!-- The longest first, for whoever builds modules beside each other (-T2). -->
     <module>backend-replicated-log</module>
@@ -174,6 +176,18 @@
         <groupId>io.registrar</groupId>
         <artifactId>tck-fault</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.registrar</groupId>
+        <artifactId>fixtures</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.registrar</groupId>
+        <artifactId>fixtures-junit</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.registrar</groupId>
