@@ -39,6 +39,7 @@
     <module>cluster-tests/campaign</module>
     <module>architecture</module>
     <module>package</module>
+    <module>fixtures/summary</module>
   </modules>
 
   <properties>
@@ -103,11 +104,15 @@
     <!-- Nullness is declared once: everything in io.registrar is non-null unless it says @Nullable. -->
     <linter.ofSources>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.registrar ${compiler.surroundings}</linter.ofSources>
     <linter.ofTests>-Xplugin:ErrorProne -XepDisableAllChecks ${compiler.surroundings}</linter.ofTests>
-    <formatter.phase>process-sources</formatter.phase>
+    <!-- The formatter is slow, and so checks only with the slow tests and in CI. -->
+    <formatter.phase>none</formatter.phase>
 
     <!-- Tests that take more than a few seconds, or need Chromium or promtool, are tagged "slow" and run by -Pslow.
          Those that take minutes, or measure, are tagged "full". -Pfull runs both. -->
     <test.excluded>slow | full</test.excluded>
+
+    <!-- Whether the tests' output goes to target/surefire-reports, and not to the console. -->
+    <test.quiet>true</test.quiet>
 
     <!-- The published version that -Prelease compares the API with, once there is one. The module "releases"
          compares it with the released commits in every build. -->
@@ -140,8 +145,9 @@
     <test.jvm.language>${test.language.ofOthers}</test.jvm.language>
 
     <!-- Most modules' tests last a minute, and wait for others most of it: what the second compiler costs is never
-         earned back. A module whose tests compute has -XX:+TieredCompilation here, as all have under -Pfull. -->
+         earned back. The modules with long searches use it in the slow run, and all do under -Pfull. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
+    <test.jvm.compiler.ofSearches>-XX:TieredStopAtLevel=1</test.jvm.compiler.ofSearches>
     <!-- It takes the least processor time. -Pfull measures, so it uses the collector that users have. -->
     <test.jvm.collector>-XX:+UseSerialGC</test.jvm.collector>
   </properties>
@@ -640,7 +646,11 @@
           <forkCount>${test.jvms}</forkCount>
           <excludedGroups>${test.excluded}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
+          <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
           <systemPropertyVariables>
+            <!-- For fixtures/junit. -->
+            <test.excluded>${test.excluded}</test.excluded>
+            <test.reports>${project.build.directory}/surefire-reports</test.reports>
             <!-- For tests that run Maven: that of the wrapper is not on the PATH. -->
             <maven.home>${maven.home}</maven.home>
             <registrar.tck.historyCalls>${test.historyCalls}</registrar.tck.historyCalls>
@@ -763,7 +773,6 @@
       <id>unchecked</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <formatter.phase>none</formatter.phase>
         <!-- An argument cannot be empty. -->
         <linter.ofSources>-Xlint:none</linter.ofSources>
         <linter.ofTests>-Xlint:none</linter.ofTests>
@@ -870,16 +879,20 @@
       <!-- Runs only the tests tagged "slow": .ci/run has run the ordinary ones before. -->
       <id>slow</id>
       <properties>
-        <test.excluded>!slow | full</test.excluded>
+        <test.excluded>!(slow | in-parts) | full</test.excluded>
+        <formatter.phase>process-sources</formatter.phase>
+        <test.jvm.compiler.ofSearches>-XX:+TieredCompilation</test.jvm.compiler.ofSearches>
       </properties>
     </profile>
     <profile>
       <id>full</id>
       <properties>
         <test.excluded>none</test.excluded>
+        <test.quiet>false</test.quiet>
         <test.jvms.unlessMeasuring>1</test.jvms.unlessMeasuring>
         <test.rulesBesideEachOther>false</test.rulesBesideEachOther>
         <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
+        <test.jvm.compiler.ofSearches>-XX:+TieredCompilation</test.jvm.compiler.ofSearches>
         <test.jvm.collector>-XX:+UseG1GC</test.jvm.collector>
         <test.language.ofStorages/>
         <test.language.ofOthers>-Duser.language=ar -Duser.country=EG</test.language.ofOthers>

@@ -16,7 +16,7 @@
   <properties>
     <module.name>io.registrar.log</module.name>
     <!-- The simulator computes. -->
-    <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.compiler.ofSearches}</test.jvm.compiler>
 
     <!-- Which tests run: the ordinary ones, and with -Pfull also the long campaigns (docs/testing.md). -->
     <tests.run>!campaign &amp; !replay</tests.run>

@@ -16,7 +16,7 @@
   <properties>
     <module.name>io.registrar</module.name>
     <!-- The tests against the model compute. -->
-    <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
+    <test.jvm.compiler>${test.jvm.compiler.ofSearches}</test.jvm.compiler>
     <test.jvms>2</test.jvms>
   </properties>
 

@@ -23,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A caller that waits, and drives the storage itself where it can. */
@@ -174,6 +175,7 @@ class ApplyAndWaitTest {
   }
 
   @Test
+  @Tag("slow")
   void committingCallerGetsTheSameErrorWhenTheStorageIsAbandoned() throws Exception {
     recover(Duration.ofMillis(50));
     ScriptedStorage.Gate gate = new ScriptedStorage.Gate();

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -101,6 +102,7 @@ class DecidingAheadTest {
   }
 
   @Test
+  @Tag("slow")
   void aCommitThatHangsIsAbandoned() throws Exception {
     holdLargeCommit(
         (session, batch, timeout) -> session.commit(batch, timeout), Duration.ofMillis(50));

@@ -3,6 +3,8 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
@@ -35,8 +37,9 @@ class FencingTokenTest {
   }
 
   @Test
+  @Search
   void tokensGrowThroughAnySequenceOfProcedures() throws Exception {
-    for (long seed = 1; seed <= 150; seed++) {
+    for (long seed = 1; seed <= ThisRun.cases(15, 150); seed++) {
       Random random = new Random(seed);
       storage = new ScriptedStorage(Capability.DURABLE);
       highest = 0;

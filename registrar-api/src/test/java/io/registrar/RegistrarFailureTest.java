@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -178,6 +179,7 @@ class RegistrarFailureTest {
   }
 
   @Test
+  @Tag("slow")
   void aStorageThatDoesNotComeBackIsGivenUp() throws Exception {
     registrar = Registrar.recover(storage, options().storeTimeout(Duration.ofMillis(50)).build());
     ScriptedStorage.Gate gate = storage.thenWait();
@@ -194,6 +196,7 @@ class RegistrarFailureTest {
   }
 
   @Test
+  @Tag("slow")
   void aStorageThatDoesNotConfirmIsGivenUp() throws Exception {
     registrar = Registrar.recover(storage, options().storeTimeout(Duration.ofMillis(50)).build());
     ScriptedStorage.Gate gate = storage.confirmationsWait();

@@ -43,6 +43,7 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class PrivateKindsTest {
   }
 
   @Test
+  @Tag("slow")
   void aLeaderAndItsStandbyTellOnlyAdministrators() throws Exception {
     try (EmbeddedMaster leader = filled();
         EmbeddedMaster standby = new EmbeddedMaster(on("standby"), options)) {

@@ -49,6 +49,7 @@ class TwoPortsTest {
   /** A capital starts a port, and its small letter closes it. */
   @ParameterizedTest
   @ValueSource(strings = {"ABbaC", "ABab", "ABCbca"})
+  @Tag("slow")
   void standbysRedirectToTheNewestOpenPort(String steps) throws Exception {
     Map<Character, AdminServer> ports = new HashMap<>();
     List<String> open = new ArrayList<>();

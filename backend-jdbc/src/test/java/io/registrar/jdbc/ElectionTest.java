@@ -109,6 +109,7 @@ class ElectionTest {
   }
 
   @Test
+  @Tag("slow")
   void aLeaderThatIsCutOffLearnsItBeforeAnotherLeads() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     try (TcpProxy network = TcpProxy.to(database.server().address());

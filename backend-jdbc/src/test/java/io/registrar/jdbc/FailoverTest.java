@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * A primary that was replaced by its standby, and has come back: both answer as primaries, with one
  * identifier, and only the timeline tells them apart.
  */
+@Tag("slow")
 class FailoverTest {
   private static final Duration SOON = Duration.ofSeconds(2);
 

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.junit.KitInParts;
 import io.registrar.spi.RegistryName;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** PostgreSQL keeps the storage contract. */
+@KitInParts
 class JdbcTckTest extends StorageTck {
   private final Queue<String> databases = new ConcurrentLinkedQueue<>();
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The connection is cut before, within and after commits: each takes effect, and once. */
 class LostResponsesTest {
   @Test
+  @Tag("slow")
   void everyDisconnectResolvesItsCommit() throws Exception {
     cut(new Random(32), 40);
   }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The warning about other roles, in the set-ups that matter most. */
@@ -108,6 +109,7 @@ class OtherWritersTest {
   }
 
   @Test
+  @Tag("slow")
   void defaultPrivilegesAreReportedUntilTheRemedyHasRun() throws Exception {
     String master = roles.master();
     String anon = roles.role("");

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class PasswordSupplyTest {
   }
 
   @Test
+  @Tag("slow")
   void anElectorOutlivesItsUser(@TempDir Path work) throws Exception {
     TestDatabase database = TestDatabase.fresh();
     database.sql("create role in_turn; grant create on schema public to in_turn");

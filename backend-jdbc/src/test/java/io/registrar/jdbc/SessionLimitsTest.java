@@ -8,6 +8,7 @@ import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a database or a role allows its sessions does not end ours. */
@@ -21,6 +22,7 @@ class SessionLimitsTest {
       """;
 
   @Test
+  @Tag("slow")
   void aQuietSessionAndALongReadGoOn() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     TestDatabase server = new TestDatabase(database.server(), "postgres");

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -243,6 +244,7 @@ class StartupErrorsTest {
   }
 
   @Test
+  @Tag("slow")
   void aServerThatDoesNotSync() throws Exception {
     try (PostgresServer server = PostgresServer.startNew("fsync = off")) {
       assertThatThrownBy(() -> TestDatabase.on(server).open())

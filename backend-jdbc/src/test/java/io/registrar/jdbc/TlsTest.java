@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The driver's own parameters for TLS, against a server that takes no other connections. */
+@Tag("slow")
 class TlsTest {
   private static final Duration SHORT = Duration.ofSeconds(8);
 

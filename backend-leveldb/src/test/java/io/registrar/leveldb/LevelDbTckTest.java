@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.fixture.junit.KitInParts;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** LevelDB keeps the storage contract. */
+@KitInParts
 class LevelDbTckTest extends StorageTck {
   private static final String ROOT = "registry.leveldb";
 

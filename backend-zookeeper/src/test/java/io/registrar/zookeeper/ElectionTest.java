@@ -24,6 +24,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules 8.1 to 8.3, on one server. */
@@ -114,6 +115,7 @@ class ElectionTest {
 
   /** The client's threads log before they report a lost connection, and a log may hang. */
   @Test
+  @Tag("slow")
   void aLeaseEndsByTheClockWhileTheClientReportsNothing() throws Exception {
     Leadership won = anns.election().campaign(ANN, LONG).orElseThrow();
     EnsembleClient ensemble = ((ZooKeeperStorage) anns).ensemble();

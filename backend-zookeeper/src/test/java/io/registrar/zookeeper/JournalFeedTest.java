@@ -29,6 +29,7 @@ import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -184,6 +185,7 @@ class JournalFeedTest {
   }
 
   @Test
+  @Tag("slow")
   void resumesAndWatchesAgainAfterItsSessionExpired() throws Exception {
     ChangeFeed feed = after(0);
     assertReaches(feed, commit(session, "a", "1"));

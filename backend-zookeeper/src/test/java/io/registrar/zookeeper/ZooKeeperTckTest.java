@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.fixture.junit.KitInParts;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 /** ZooKeeper keeps the storage contract, on one server. */
+@KitInParts
 class ZooKeeperTckTest extends StorageTck {
   private static final AtomicInteger TESTS = new AtomicInteger();
   @AutoClose private static StandaloneServer server;

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class PassingFailureTest {
 
   @ParameterizedTest
   @MethodSource("failures")
+  @Tag("slow")
   void aStandbyReadsTheRecordAgainWithoutARepair(Runnable failure) throws Exception {
     try (var leader =
         LeaderElector.on("memory", work.resolve("1"), memory::open).types(SOUND).start()) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class StandbyWitnessTest {
   }
 
   @Test
+  @Tag("slow")
   void anIdleLeaderFindsOutThatItsStorageWasTakenAway() throws Exception {
     CompletableFuture<Registrar> leads = new CompletableFuture<>();
     try (LeaderElector first = on("m1", memory::open).listener(leads::complete).start()) {

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -50,6 +51,7 @@ class StayingUpTest {
   }
 
   @Test
+  @Tag("slow")
   void aWorkLoopThatFailsAtTheOperationLimitLeadsAgain() throws Exception {
     AtomicInteger terms = new AtomicInteger();
     LeaderListener workLoop =
@@ -150,6 +152,7 @@ class StayingUpTest {
   }
 
   @Test
+  @Tag("slow")
   void closingALeaderThatIsStuckWithoutALimitFreesItsLease() throws Exception {
     LeaderElector stuck = LeaderElector.on("memory", work.resolve("1"), memory::open).start();
     stuck.awaitLead(LONG).apply(edit -> goOn.join());

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -173,6 +174,7 @@ class TroublesTest {
     "registrar-head-watch, true, its thread registrar-head-watch has ended",
     "registrar-warm-copy, true, its thread registrar-warm-copy has ended"
   })
+  @Tag("slow")
   void anUncheckedFailureShowsAndEndsWithItsCause(String thread, boolean error, String words)
       throws Exception {
     try (var leader = start("a")) {

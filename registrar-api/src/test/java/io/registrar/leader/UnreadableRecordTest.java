@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class UnreadableRecordTest {
   }
 
   @Test
+  @Tag("slow")
   void aStandbySaysWhichRecordWithoutItsValueAndReadsNothingUntilItIsRepaired() throws Exception {
     try (var leader = LeaderElector.on("memory", work, memory::open).types(OLD).start()) {
       Registrar registrar = leader.awaitLead(LONG);
@@ -152,6 +154,7 @@ class UnreadableRecordTest {
   }
 
   @Test
+  @Tag("slow")
   void awaitLeadDoesNotReportARecordThatAnotherMasterHasJustRepaired() throws Exception {
     writeTwoBadJobs();
     Semaphore feedGoesOn = new Semaphore(1); // for the feed that is opened during the first read

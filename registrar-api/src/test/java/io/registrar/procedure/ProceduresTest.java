@@ -2,6 +2,8 @@ package io.registrar.procedure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.procedure.Step.Action;
 import io.registrar.procedure.Step.Fault;
 import java.io.IOException;
@@ -22,13 +24,14 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ProceduresTest {
   private static final long FIRST_SEED = Long.getLong("procedures.seed", 1);
-  private static final int COUNT = Integer.getInteger("procedures.count", 400);
+  private static final int COUNT = Integer.getInteger("procedures.count", ThisRun.cases(40, 400));
   private static final int LENGTH = 24;
 
   @TempDir private Path directory;
   private final Set<Action> succeeded = EnumSet.of(Action.REPEAT);
 
   @Test
+  @Search
   void noOrderOfStepsGivesTwoLeadersOrLosesRecordsUnnoticed() throws IOException {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + COUNT; seed++) {
       List<Step> steps = Step.sequence(seed, LENGTH);

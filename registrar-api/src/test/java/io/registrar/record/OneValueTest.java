@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.record.GeneratedTypes.Binary;
 import io.registrar.record.GeneratedTypes.Flat;
 import io.registrar.record.GeneratedTypes.RuledMap;
@@ -36,7 +38,8 @@ import org.junit.jupiter.api.Test;
  */
 class OneValueTest {
   private static final long FIRST_SEED = Long.getLong("registrar.fuzz.seed", 1);
-  private static final int SEEDS = Integer.getInteger("registrar.fuzz.values", 600);
+  private static final int SEEDS =
+      Integer.getInteger("registrar.fuzz.values", ThisRun.cases(100, 600));
   private static final int PUTS = 12;
 
   /** An embedder's codec that loses something. */
@@ -76,6 +79,7 @@ class OneValueTest {
   private int refused;
 
   @Test
+  @Search
   void whatIsAcknowledgedReadsBackAsTheLeaderShowsIt() throws ReflectiveOperationException {
     Map<String, String> firstOfEachKind = new TreeMap<>();
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {

@@ -2,6 +2,8 @@ package io.registrar.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -56,11 +58,12 @@ class RecordIndexTest {
 
   /** Going on from an old view is what a refused operation makes the writer do. */
   @Test
+  @Search
   void lookupsAndPrefixesMatchAScanInEveryView() {
     long seed = Long.getLong("seed", 35);
     Random random = new Random(seed);
     List<Records> views = new ArrayList<>(List.of(Records.EMPTY));
-    for (int step = 0; step < 5_000; step++) {
+    for (int step = 0; step < ThisRun.cases(1_000, 5_000); step++) {
       Records from = views.get(Math.max(0, views.size() - 1 - random.nextInt(21) / 20 * 7));
       String id = Integer.toString(random.nextInt(step < 100 ? 2 : 400), 4);
       Set<String> tags = Set.of("a" + random.nextInt(3), "b" + random.nextInt(200));

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -51,6 +52,7 @@ class ReleasedStoresTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void theLogOfThreeMembers(Release release) throws Exception {
     release.unpack("log-ensemble", home);
     Witness witness = Witness.in(home.resolve("1"), "replicated_log");

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.fixture.junit.KitInParts;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The replicated log keeps the storage contract, with one member. */
+@KitInParts
 class ReplicatedLogTckTest extends StorageTck {
   private static final String ROOT = "replicated_log";
 

@@ -2,16 +2,17 @@ package io.registrar.log.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The protocol core under simulated faults, for as many seeds as CI has time for. */
 class SimulationTest {
-  private static final long SEEDS = Long.getLong("sim.build.seeds", 2_000);
+  private static final long SEEDS = Long.getLong("sim.build.seeds", ThisRun.cases(40, 2_000));
   private static final Set<FaultClass> ALL = FaultClass.all();
 
-  @Tag("slow")
+  @Search
   @Test
   void noSeedBreaksAnInvariant() {
     Campaign campaign = new Campaign(1, SEEDS, ALL, Long.MAX_VALUE);
@@ -29,16 +30,18 @@ class SimulationTest {
   }
 
   @Test
+  @Search
   void i21TheSameSeedGivesTheSameTrace() {
-    for (long seed = 1; seed <= 20; seed++) {
+    for (long seed = 1; seed <= ThisRun.cases(3, 20); seed++) {
       String first = Simulation.run(seed, ALL).hash();
       assertThat(Simulation.run(seed, ALL).hash()).as("seed %d", seed).isEqualTo(first);
     }
   }
 
   @Test
+  @Search
   void aReplayOfAllDecisionsGivesTheSameTraceAsItsSeed() {
-    for (long seed = 1; seed <= 20; seed++) {
+    for (long seed = 1; seed <= ThisRun.cases(3, 20); seed++) {
       Result drawn = Simulation.run(seed, ALL);
       Replay replay =
           Replay.parse(new Replay(seed, ALL, drawn.decisions()).text().lines().toList());

@@ -55,6 +55,7 @@ class CrashFailoverTest {
 
   @ParameterizedTest
   @EnumSource(names = {"POSTGRESQL", "ZOOKEEPER"})
+  @Tag("slow")
   void aKillIsNoticedLongBeforeTheLeaseEndsAndAPauseIsNot(Kind kind) throws Exception {
     MasterProcess leader = leader(kind, ON);
     MasterProcess standby = watcher();

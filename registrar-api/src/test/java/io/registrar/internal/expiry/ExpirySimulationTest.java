@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.internal.expiry.ExpirySimulation.Clocks;
 import io.registrar.internal.expiry.ExpirySimulation.End;
 import io.registrar.internal.expiry.ExpirySimulation.Term;
@@ -50,11 +52,13 @@ class ExpirySimulationTest {
   }
 
   @Test
+  @Search
   void nothingGoesEarlyWhileOneOfTwoClocksIsRight() {
     forEachSeed(500, random -> misbehave(simulation(random), pick(random, FAULTS), 12));
   }
 
   @Test
+  @Search
   void afterAConfirmedTimeOnlyWhatTheOperatorVouchedForGoesEarly() {
     forEachSeed(
         300,
@@ -62,6 +66,7 @@ class ExpirySimulationTest {
   }
 
   @Test
+  @Search
   void agentsAndDecisionsGoEarlyOnlyByALagThatNoLeaderHasSeen() {
     int[] expired = new int[2];
     forEachSeed(
@@ -76,6 +81,7 @@ class ExpirySimulationTest {
   }
 
   @Test
+  @Search
   void aRecordThatIsPutAgainGoesAgain() {
     forEachSeed(
         30,
@@ -88,6 +94,7 @@ class ExpirySimulationTest {
   }
 
   @Test
+  @Search
   void noWorkerLosesALeaseThatItCouldNotRenew() {
     forEachSeed(
         100,
@@ -105,6 +112,7 @@ class ExpirySimulationTest {
   }
 
   @Test
+  @Search
   void hiccupsKeepNoDeadWorker() {
     forEachSeed(
         30,
@@ -121,6 +129,7 @@ class ExpirySimulationTest {
   }
 
   @Test
+  @Search
   void whatIsDueGoesAlsoWhenTermsAreShort() {
     forEachSeed(
         30,
@@ -195,8 +204,8 @@ class ExpirySimulationTest {
     return random.nextLong(pick(random, List.of(50L, 50L, 5_000L, Duration.ofDays(1).toMillis())));
   }
 
-  private static void forEachSeed(long usually, Consumer<Random> history) {
-    long count = Long.getLong("expiry.count", usually);
+  private static void forEachSeed(int usually, Consumer<Random> history) {
+    long count = Long.getLong("expiry.count", ThisRun.cases(usually / 5, usually));
     for (long seed = FIRST; seed < FIRST + count; seed++) {
       try {
         history.accept(new Random(new Random(seed).nextLong()));

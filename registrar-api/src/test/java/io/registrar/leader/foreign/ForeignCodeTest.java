@@ -31,6 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -42,6 +43,7 @@ import org.slf4j.LoggerFactory;
  * life cycle passes through. {@code -Dforeign.only=TEXT} selects the cases whose names have that.
  */
 @Isolated
+@Tag("slow")
 class ForeignCodeTest {
   static final String THREADS = "foreign-case";
   private static final Duration CLOSES_WITHIN = Duration.ofSeconds(25);

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ class LeaseByTheClockTest implements WatchedStore.Watch {
   }
 
   @Test
+  @Tag("slow")
   void aLeaderWhoseDiskHangsIsToldThatItsLeaseHasEnded() throws Exception {
     ReplicaLoop leader = startAll();
     leader.campaign(CALL).orElseThrow();

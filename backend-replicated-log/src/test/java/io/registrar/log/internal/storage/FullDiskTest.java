@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk that is full ends the store with an error, not the process, and loses nothing synced. */
+@Tag("slow")
 class FullDiskTest {
   private static final long SIZE = 3 << 20;
 

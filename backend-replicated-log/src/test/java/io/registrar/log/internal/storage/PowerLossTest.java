@@ -23,6 +23,7 @@ class PowerLossTest {
   private static final int LIVES = 4;
 
   @Test
+  @Tag("slow")
   void nothingThatWasSyncedIsLostInAThousandPowerLosses() throws IOException {
     for (int seed = 0; seed < 1000 / LIVES; seed++) {
       run(seed);

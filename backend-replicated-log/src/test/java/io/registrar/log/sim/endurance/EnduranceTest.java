@@ -2,6 +2,8 @@ package io.registrar.log.sim.endurance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.log.sim.oracle.Violation;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -17,9 +19,10 @@ import org.junit.jupiter.api.Test;
  */
 class EnduranceTest {
   private static final long FROM = Long.getLong("endurance.from", 1);
-  private static final long SEEDS = Long.getLong("endurance.seeds", 150);
+  private static final long SEEDS = Long.getLong("endurance.seeds", ThisRun.cases(10, 150));
 
   @Test
+  @Search
   void theLeaderStaysAndCommitsWhileTheHardshipsLast() {
     List<String> failures =
         LongStream.range(FROM, FROM + SEEDS)

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -52,6 +53,7 @@ class MesosRulesTest {
   /** What a seed has found, shrunk. */
   @ParameterizedTest
   @MethodSource("replays")
+  @Tag("slow")
   void losesAChosenValueInTheSimulatorToo(Path file) throws IOException {
     String replay = Files.readString(file, StandardCharsets.UTF_8);
     assertThat(MutantSearch.replay(mutantOf(file, ".replay"), replay))

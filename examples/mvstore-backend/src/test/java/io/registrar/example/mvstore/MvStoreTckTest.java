@@ -1,11 +1,13 @@
 package io.registrar.example.mvstore;
 
+import io.registrar.fixture.junit.KitInParts;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+@KitInParts
 class MvStoreTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ class MainTest {
   }
 
   @Test
+  @Tag("slow")
   void onSighupItReadsItsFilesAgainAndGoesOn() throws Exception {
     Path flags = Files.writeString(directory.resolve("flags"), "log_level=warn\n");
     Path credentials = directory.resolve("credentials");
@@ -95,6 +97,7 @@ class MainTest {
   }
 
   @Test
+  @Tag("slow")
   void aCrowdOfConnectionsLeavesDescriptorsForTheStorage() throws Exception {
     ProcessBuilder builder =
         command("--registry=replicated_log", "--port=0", "--work_dir=" + directory.resolve("work"));

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class SetAsideTest {
   }
 
   @Test
+  @Tag("slow")
   void aMasterThatTakesRepairsStaysUpForOne() throws Exception {
     writeForeign("a1");
     try (RunningMaster master = start("--allow_repairs=true")) {

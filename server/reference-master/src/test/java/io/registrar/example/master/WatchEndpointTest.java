@@ -170,6 +170,7 @@ class WatchEndpointTest {
   }
 
   @Test
+  @Tag("slow")
   void clientsThatDoNotReadDelayNeitherCommitsNorShutdownAndAreLimited() throws Exception {
     RunningMaster master = keep(RunningMaster.inMemory());
     keep(new WatchClient(master, ""));
