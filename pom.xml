@@ -217,20 +217,8 @@
       </dependency>
       <dependency>
         <groupId>io.registrar</groupId>
-        <artifactId>backend-zookeeper</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.registrar</groupId>
         <artifactId>backend-jdbc</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.registrar</groupId>
-        <artifactId>backend-jdbc</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

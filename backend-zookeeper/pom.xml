@@ -79,17 +79,6 @@
       <artifactId>curator-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The servers that the tests start in-process need these two; clients do not. -->
-    <dependency>
-      <groupId>io.dropwizard.metrics</groupId>
-      <artifactId>metrics-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial.snappy</groupId>
-      <artifactId>snappy-java</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
@@ -115,23 +104,6 @@
                 <!-- The servers' classes name an annotation that they do not bring. -->
                 <arg>-Xlint:-classfile</arg>
               </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- The servers of the tests, for the tests of programs that run on them. -->
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>servers-of-the-tests</id>
-            <goals><goal>test-jar</goal></goals>
-            <configuration>
-              <includes>
-                <include>META-INF/LICENSE</include>
-                <include>io/registrar/zookeeper/Quorum*</include>
-                <include>io/registrar/zookeeper/ServerProcess*</include>
-              </includes>
             </configuration>
           </execution>
         </executions>

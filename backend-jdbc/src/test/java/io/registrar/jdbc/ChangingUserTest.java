@@ -4,6 +4,7 @@ import static io.registrar.jdbc.TestDatabase.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.jdbc.internal.postgres.PostgresDialect;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;

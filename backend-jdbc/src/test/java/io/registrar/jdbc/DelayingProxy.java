@@ -1,16 +1,14 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.relay.Relay;
+import io.registrar.internal.Daemons;
 import io.registrar.tck.fault.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A way to the server on which one connection's bytes can be kept back and delivered later, while
@@ -24,21 +22,18 @@ final class DelayingProxy implements AutoCloseable {
   private static final int ALL = Integer.MAX_VALUE;
   private static final int SYNC_BYTES = 5;
 
-  private final InetSocketAddress server;
-  private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-  private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private final Relay relay;
   private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
   private volatile Connection held;
   private String awaited;
   private int keepLast;
 
   DelayingProxy(InetSocketAddress server) throws IOException {
-    this.server = server;
-    start("relay", this::accept);
+    relay = new Relay(server, this::carry);
   }
 
   InetSocketAddress address() {
-    return (InetSocketAddress) listener.getLocalSocketAddress();
+    return relay.address();
   }
 
   /** Keeps the next request that contains the text, and all that follows on its connection. */
@@ -82,18 +77,10 @@ final class DelayingProxy implements AutoCloseable {
     }
   }
 
-  private void accept() {
-    try {
-      while (!listener.isClosed()) {
-        Connection connection = new Connection(listener.accept(), server);
-        sockets.add(connection.client);
-        sockets.add(connection.server);
-        start("relay-requests", () -> requests(connection));
-        start("relay-answers", () -> answers(connection));
-      }
-    } catch (IOException closed) {
-      return; // the listener was closed
-    }
+  private void carry(Socket client, Socket server) {
+    Connection connection = new Connection(client, server);
+    Daemons.start("relay-requests", () -> requests(connection));
+    answers(connection);
   }
 
   private void requests(Connection connection) {
@@ -140,7 +127,6 @@ final class DelayingProxy implements AutoCloseable {
       connection.cut = true;
     }
     connection.ended = true;
-    close(connection.client);
   }
 
   private static void close(Socket socket) {
@@ -151,30 +137,21 @@ final class DelayingProxy implements AutoCloseable {
     }
   }
 
-  private static void start(String name, Runnable task) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    thread.start();
-  }
-
   @Override
   public void close() throws IOException {
-    listener.close();
-    sockets.forEach(DelayingProxy::close);
+    relay.close();
   }
 
   private static final class Connection {
     final Socket client;
-    final Socket server = new Socket();
+    final Socket server;
     volatile long answered;
     volatile boolean cut;
     volatile boolean ended;
 
-    Connection(Socket client, InetSocketAddress to) throws IOException {
+    Connection(Socket client, Socket server) {
       this.client = client;
-      client.setTcpNoDelay(true);
-      server.setTcpNoDelay(true);
-      server.connect(to, 5_000);
+      this.server = server;
     }
   }
 }

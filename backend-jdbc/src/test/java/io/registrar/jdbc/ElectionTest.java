@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.IncompatibleException;
@@ -87,7 +88,7 @@ class ElectionTest {
   @Test
   void theClockOfAServerBehindItsOwnPoolerIsReadOnlyFromElsewhere() throws Exception {
     TestDatabase database = TestDatabase.fresh();
-    try (DelayingProxy pooler = new DelayingProxy(database.server().address())) {
+    try (TcpProxy pooler = TcpProxy.to(database.server().address())) {
       String url = PostgresServer.url(pooler.address(), database.name());
       try (Storage here = database.open(Map.of("jdbc_url", url))) {
         assertThat(here.clockElsewhere(SOON)).isEmpty();

@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.fixture.junit.KitInParts;
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.RegistryName;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -46,15 +46,7 @@ class JdbcTckTest extends StorageTck {
   private static StorageTarget target(PostgresServer server, String database, Path directory) {
     return new StorageTarget(
         JdbcStorageProvider.class,
-        Map.of(
-            "jdbc_url",
-            server.url(database),
-            "jdbc_user",
-            PostgresServer.USER,
-            "jdbc_connect_timeout",
-            "20secs",
-            "jdbc_password_file",
-            server.passwordFile().toString()),
+        server.options(server.url(database)),
         RegistryName.DEFAULT,
         directory);
   }

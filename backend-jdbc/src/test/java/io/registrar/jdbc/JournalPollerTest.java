@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeEvent.Committed;

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.sql.MySqlServer;
 import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;

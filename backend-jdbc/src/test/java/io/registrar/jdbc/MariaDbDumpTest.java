@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import static io.registrar.jdbc.TestDatabase.records;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.nio.file.Files;

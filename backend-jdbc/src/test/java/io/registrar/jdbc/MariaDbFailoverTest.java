@@ -7,6 +7,7 @@ import static io.registrar.jdbc.TestDatabase.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Storage;

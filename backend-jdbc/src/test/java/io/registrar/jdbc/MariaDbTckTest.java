@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageProvider;
 import io.registrar.tck.Faults;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.spi.Batch;

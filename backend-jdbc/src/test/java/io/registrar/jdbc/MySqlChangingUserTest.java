@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.sql.MySqlServer;
 import org.junit.jupiter.api.Tag;
 
 @Tag("full")

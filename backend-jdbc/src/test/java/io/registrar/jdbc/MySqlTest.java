@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.spi.Storage;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -1,15 +1,13 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.relay.Relay;
+import io.registrar.internal.Daemons;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.Set;
 import java.util.concurrent.BlockingDeque;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
 
 /**
@@ -20,10 +18,8 @@ public final class PoolingProxy implements AutoCloseable {
   private static final int NO_TLS = 80877103;
   private static final int NO_GSS = 80877104;
 
-  private final InetSocketAddress server;
   private final Mode mode;
-  private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-  private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private final Relay relay;
   private final BlockingDeque<Session> idle = new LinkedBlockingDeque<>();
 
   /** For how long a client keeps a session of the server. */
@@ -33,44 +29,25 @@ public final class PoolingProxy implements AutoCloseable {
   }
 
   public PoolingProxy(InetSocketAddress server, Mode mode) throws IOException {
-    this.server = server;
     this.mode = mode;
-    start(this::accept);
+    relay = new Relay(server, this::carry);
   }
 
   public InetSocketAddress address() {
-    return (InetSocketAddress) listener.getLocalSocketAddress();
+    return relay.address();
   }
 
-  private void accept() {
-    try {
-      while (!listener.isClosed()) {
-        Socket client = listener.accept();
-        sockets.add(client);
-        start(() -> serve(client));
-      }
-    } catch (IOException closed) {
-      return; // the listener was closed
-    }
-  }
-
-  private void serve(Socket client) {
-    try (client) {
-      client.setTcpNoDelay(true);
-      DataInputStream in = new DataInputStream(client.getInputStream());
-      DataOutputStream out = new DataOutputStream(client.getOutputStream());
-      Session own = new Session(new Socket(server.getAddress(), server.getPort()));
-      sockets.add(own.socket);
-      logIn(in, out, own);
-      if (mode == Mode.SESSION) {
-        start(() -> answers(own, out));
-        while (own.send(Message.read(in))) {}
-      } else {
-        idle.addFirst(own);
-        while (transaction(in, out)) {}
-      }
-    } catch (IOException | InterruptedException ended) {
-      return; // one of both has hung up
+  private void carry(Socket client, Socket server) throws IOException, InterruptedException {
+    DataInputStream in = new DataInputStream(client.getInputStream());
+    DataOutputStream out = new DataOutputStream(client.getOutputStream());
+    Session own = new Session(server);
+    logIn(in, out, own);
+    if (mode == Mode.SESSION) {
+      Daemons.start("relay-answers", () -> answers(own, out));
+      while (own.send(Message.read(in))) {}
+    } else {
+      idle.addFirst(own);
+      while (transaction(in, out)) {}
     }
   }
 
@@ -140,18 +117,9 @@ public final class PoolingProxy implements AutoCloseable {
     }
   }
 
-  private static void start(Runnable task) {
-    Thread thread = new Thread(task, "pooling-relay");
-    thread.setDaemon(true);
-    thread.start();
-  }
-
   @Override
   public void close() throws IOException {
-    listener.close();
-    for (Socket socket : sockets) {
-      socket.close();
-    }
+    relay.close();
   }
 
   /** One of the server's. */
@@ -162,7 +130,6 @@ public final class PoolingProxy implements AutoCloseable {
 
     Session(Socket socket) throws IOException {
       this.socket = socket;
-      socket.setTcpNoDelay(true);
       in = new DataInputStream(socket.getInputStream());
       out = new DataOutputStream(socket.getOutputStream());
     }

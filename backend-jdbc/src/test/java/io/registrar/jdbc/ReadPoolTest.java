@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.Storage;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Direction;

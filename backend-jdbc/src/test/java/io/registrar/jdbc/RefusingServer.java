@@ -1,5 +1,8 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.sql.SqlServer;
 import io.registrar.jdbc.SlowLeaseTest.Engine;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.sql.SqlServer;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;

@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;

@@ -3,6 +3,9 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.sql.SqlServer;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;

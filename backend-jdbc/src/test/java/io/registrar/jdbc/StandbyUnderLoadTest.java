@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.WarmRegistry;
+import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.record.Codec;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;

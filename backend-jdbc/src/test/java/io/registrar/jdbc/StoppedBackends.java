@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.sql.PostgresServer;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
@@ -62,12 +63,7 @@ public record TestDatabase(PostgresServer server, String name) {
 
   /** A registry's settings, with other options than the usual. */
   public StorageSettings settings(RegistryName registry, Map<String, String> options) {
-    Map<String, String> all = new TreeMap<>();
-    all.put("jdbc_url", url());
-    all.put("jdbc_user", PostgresServer.USER);
-    all.put("jdbc_password_file", server.passwordFile().toString());
-    // A machine that builds much else at the same time is no reason to fail.
-    all.put("jdbc_connect_timeout", "20secs");
+    Map<String, String> all = new TreeMap<>(server.options(url()));
     all.putAll(options);
     return StorageSettings.read(new JdbcStorageProvider(), registry, Path.of("."), all);
   }

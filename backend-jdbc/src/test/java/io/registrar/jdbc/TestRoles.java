@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.sql.SQLException;

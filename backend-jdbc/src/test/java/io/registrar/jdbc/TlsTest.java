@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
 import io.registrar.spi.IncompatibleException;
@@ -43,7 +44,7 @@ class TlsTest {
   static void start() throws Exception {
     own = TestCertificate.create(directory.resolve("own"));
     server = PostgresServer.startNew();
-    server.requireTls(own);
+    server.requireTls(own.certificate(), own.key());
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.AdmitFramework;
 import io.registrar.operation.MarkAgentGone;

@@ -2,6 +2,7 @@ package io.registrar.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.MergedChanges;
@@ -58,14 +59,13 @@ final class CommitsBetween implements AutoCloseable {
   }
 
   static CommitsBetween start(Path directory) throws Exception {
-    EmbeddedServer server = EmbeddedServer.start(directory);
+    EmbeddedServer server = EmbeddedServer.start(directory, 0, Duration.ofMinutes(5));
     String address = "zk://" + server.connectString() + PATH;
     Storage writing = Registries.open(address);
     StorageSession session = Registries.lead(writing);
     Set<Long> others = server.sessions();
     // The server holds a request of the reader for hundreds of commits. On a busy machine that
     // outlasts a usual session, and the reader would rightly connect and begin again.
-    server.allowSessionsOf(Duration.ofMinutes(5));
     Storage reading = Registries.open(address, Map.of("zk_session_timeout", "5mins"));
     Set<Long> readers = new HashSet<>(server.sessions());
     readers.removeAll(others);

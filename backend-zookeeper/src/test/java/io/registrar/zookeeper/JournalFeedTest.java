@@ -5,6 +5,7 @@ import static io.registrar.zookeeper.Registries.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;

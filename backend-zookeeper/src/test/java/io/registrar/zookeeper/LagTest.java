@@ -3,6 +3,7 @@ package io.registrar.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Storage;

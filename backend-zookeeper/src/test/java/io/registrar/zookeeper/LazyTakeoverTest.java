@@ -4,6 +4,7 @@ import static io.registrar.zookeeper.Registries.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.spi.Batch;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;

@@ -3,6 +3,7 @@ package io.registrar.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
 import io.registrar.spi.LimitExceededException;

@@ -3,6 +3,8 @@ package io.registrar.zookeeper;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.zookeeper.EmbeddedServer;
+import io.registrar.fixture.zookeeper.StandaloneServer;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
 import io.registrar.spi.LimitExceededException;

@@ -1,6 +1,7 @@
 package io.registrar.zookeeper;
 
 import io.registrar.fixture.junit.KitInParts;
+import io.registrar.fixture.zookeeper.StandaloneServer;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;

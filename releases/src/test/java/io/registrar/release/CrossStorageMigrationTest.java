@@ -8,21 +8,18 @@ import io.registrar.RegistrarOptions;
 import io.registrar.RegistryImport;
 import io.registrar.RegistryMove;
 import io.registrar.RegistryOrigin.Role;
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.record.MasterInfo;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StoredRecord;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.apache.zookeeper.server.NIOServerCnxnFactory;
-import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +33,7 @@ class CrossStorageMigrationTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path home;
-  private final NIOServerCnxnFactory zooKeeper = new NIOServerCnxnFactory();
+  private EmbeddedServer zooKeeper;
   private List<Place> places;
 
   /** A storage, by what it is called and told. */
@@ -48,9 +45,7 @@ class CrossStorageMigrationTest {
 
   @BeforeEach
   void startServers() throws Exception {
-    Path data = Files.createDirectory(home.resolve("zookeeper"));
-    zooKeeper.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
-    zooKeeper.startup(new ZooKeeperServer(data.toFile(), data.toFile(), 500));
+    zooKeeper = EmbeddedServer.start(home.resolve("zookeeper"));
     PostgresServer postgres = PostgresServer.shared();
     Path first = Release.FIRST.unpack("leveldb-native", home.resolve("first"));
     places =
@@ -59,21 +54,18 @@ class CrossStorageMigrationTest {
             new Place(
                 "jdbc",
                 home.resolve("jdbc"),
-                Map.of(
-                    "jdbc_url", postgres.url(postgres.createDatabase()),
-                    "jdbc_user", PostgresServer.USER,
-                    "jdbc_password_file", postgres.passwordFile().toString())),
+                postgres.options(postgres.url(postgres.createDatabase()))),
             new Place(
                 "zookeeper",
                 home.resolve("zk"),
-                Map.of("zk", "zk://127.0.0.1:" + zooKeeper.getLocalPort() + "/registrar")),
+                Map.of("zk", "zk://" + zooKeeper.connectString() + "/registrar")),
             new Place("replicated_log", home.resolve("log"), Map.of()),
             new Place("leveldb", home.resolve("last"), Map.of()));
   }
 
   @AfterEach
   void stopServers() {
-    zooKeeper.shutdown();
+    zooKeeper.close();
   }
 
   @Test

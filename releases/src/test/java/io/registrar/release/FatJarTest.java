@@ -3,7 +3,7 @@ package io.registrar.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.jdbc.MySqlServer;
+import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;

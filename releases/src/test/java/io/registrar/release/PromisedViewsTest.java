@@ -2,7 +2,7 @@ package io.registrar.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.Storage;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -39,11 +39,7 @@ class PromisedViewsTest {
       statement.execute(release.text("postgresql.sql"));
     }
     String today = server.createDatabase();
-    Map<String, String> options =
-        Map.of(
-            "jdbc_url", server.url(today),
-            "jdbc_user", PostgresServer.USER,
-            "jdbc_password_file", server.passwordFile().toString());
+    Map<String, String> options = server.options(server.url(today));
     try (Storage made = OpenedRegistry.open("jdbc", home, options)) {
       PromisedLines.check("jdbc-metrics", made.gauges().keySet());
     }

@@ -3,8 +3,8 @@ package io.registrar.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Witness;
-import io.registrar.jdbc.MySqlServer;
-import io.registrar.jdbc.MySqlServer.Flavour;
+import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.sql.MySqlServer.Flavour;
 import io.registrar.spi.Storage;
 import java.nio.file.Files;
 import java.nio.file.Path;

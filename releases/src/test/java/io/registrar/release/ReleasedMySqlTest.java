@@ -1,6 +1,6 @@
 package io.registrar.release;
 
-import io.registrar.jdbc.MySqlServer.Flavour;
+import io.registrar.fixture.sql.MySqlServer.Flavour;
 import org.junit.jupiter.api.Tag;
 
 @Tag("full")

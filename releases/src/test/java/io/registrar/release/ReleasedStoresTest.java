@@ -1,11 +1,10 @@
 package io.registrar.release;
 
 import io.registrar.Witness;
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.spi.Storage;
 import io.registrar.tck.fault.internal.FreePorts;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -87,16 +86,10 @@ class ReleasedStoresTest {
   void zooKeeper(Release release) throws Exception {
     Path data = release.unpack("zookeeper", home.resolve("server"));
     Files.writeString(home.resolve(Witness.FILE_NAME), release.text("zookeeper.witness"));
-    ZooKeeperServer server = new ZooKeeperServer(data.toFile(), data.toFile(), 500);
-    NIOServerCnxnFactory connections = new NIOServerCnxnFactory();
-    connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
-    connections.startup(server);
-    try {
-      String place = "zk://127.0.0.1:" + connections.getLocalPort() + "/registrar";
+    try (EmbeddedServer server = EmbeddedServer.start(data)) {
+      String place = "zk://" + server.connectString() + "/registrar";
       ReleasedJournal.check(release, "zookeeper", home, Map.of("zk", place));
       new OpenedRegistry(release).check("zookeeper", home, Map.of("zk", place));
-    } finally {
-      connections.shutdown();
     }
   }
 

@@ -2,11 +2,11 @@ package io.registrar.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.jdbc.MySqlServer;
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.FreePorts;
-import io.registrar.zookeeper.Quorum;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;

@@ -1,6 +1,6 @@
 package io.registrar.release;
 
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

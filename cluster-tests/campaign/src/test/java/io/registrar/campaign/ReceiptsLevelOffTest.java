@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.campaign.embedder.KeyedWriter;
 import io.registrar.campaign.embedder.KeyedWriter.Ending;
-import io.registrar.jdbc.PostgresServer;
-import io.registrar.jdbc.SqlServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.sql.SqlServer;
 import io.registrar.tck.fault.Deadline;
 import java.nio.file.Files;
 import java.nio.file.Path;

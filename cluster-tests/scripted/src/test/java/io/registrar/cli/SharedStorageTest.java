@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
@@ -33,11 +33,7 @@ class SharedStorageTest {
   @Test
   void aDatabaseIsSavedRestoredAndMovedWithin(@TempDir Path directory) throws Exception {
     PostgresServer server = PostgresServer.shared();
-    options =
-        Map.of(
-            "jdbc_url", server.url(server.createDatabase()),
-            "jdbc_user", PostgresServer.USER,
-            "jdbc_password_file", server.passwordFile().toString());
+    options = server.options(server.url(server.createDatabase()));
     lead();
     String file = directory.resolve("file").toString();
     succeed("snapshot", "save", file);

@@ -1,8 +1,9 @@
 package io.registrar.cluster;
 
-import io.registrar.jdbc.MySqlServer;
-import io.registrar.jdbc.PostgresServer;
-import io.registrar.jdbc.SqlServer;
+import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.sql.SqlServer;
+import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.tck.fault.TcpProxy;
 import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
@@ -10,8 +11,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.apache.zookeeper.server.NIOServerCnxnFactory;
-import org.apache.zookeeper.server.ZooKeeperServer;
 
 /** A server behind a proxy, whose lease is so long that no test waits for it. */
 abstract class ElectingServer implements AutoCloseable {
@@ -94,7 +93,7 @@ abstract class ElectingServer implements AutoCloseable {
   private static final class Standalone extends ElectingServer {
     private final Path directory;
     private final InetSocketAddress address;
-    private NIOServerCnxnFactory connections;
+    private EmbeddedServer server;
 
     Standalone(Path directory, InetSocketAddress address) throws Exception {
       super(address);
@@ -113,16 +112,12 @@ abstract class ElectingServer implements AutoCloseable {
 
     @Override
     void kill() {
-      connections.shutdown();
+      server.close();
     }
 
     @Override
     void resume() throws Exception {
-      ZooKeeperServer server = new ZooKeeperServer(directory.toFile(), directory.toFile(), 2_000);
-      server.setMaxSessionTimeout((int) LEASE.toMillis());
-      connections = new NIOServerCnxnFactory();
-      connections.configure(address, 100);
-      connections.startup(server);
+      server = EmbeddedServer.start(directory, address.getPort(), LEASE);
     }
 
     @Override

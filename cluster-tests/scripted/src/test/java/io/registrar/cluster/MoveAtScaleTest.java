@@ -6,7 +6,8 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryHead;
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
@@ -18,8 +19,6 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StoredRecord;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,8 +29,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.zookeeper.server.NIOServerCnxnFactory;
-import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +53,7 @@ class MoveAtScaleTest {
   private static final Class<?> COMMAND = io.registrar.cli.Main.class;
 
   @TempDir private Path home;
-  private final NIOServerCnxnFactory zooKeeper = new NIOServerCnxnFactory();
+  private EmbeddedServer zooKeeper;
 
   private record Place(String provider, Path work, Map<String, String> options) {
     Storage open() throws Exception {
@@ -73,14 +70,12 @@ class MoveAtScaleTest {
 
   @AfterEach
   void stopZooKeeper() {
-    zooKeeper.shutdown();
+    zooKeeper.close();
   }
 
   @BeforeEach
   void startZooKeeper() throws Exception {
-    Path data = Files.createDirectory(home.resolve("zookeeper"));
-    zooKeeper.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
-    zooKeeper.startup(new ZooKeeperServer(data.toFile(), data.toFile(), 2_000));
+    zooKeeper = EmbeddedServer.start(home.resolve("zookeeper"), 0, Duration.ofSeconds(40));
   }
 
   @Test
@@ -257,16 +252,9 @@ class MoveAtScaleTest {
     PostgresServer postgres = PostgresServer.shared();
     Map<String, String> options =
         switch (provider) {
-          case "jdbc" ->
-              Map.of(
-                  "jdbc_url",
-                  postgres.url(postgres.createDatabase()),
-                  "jdbc_user",
-                  PostgresServer.USER,
-                  "jdbc_password_file",
-                  postgres.passwordFile().toString());
+          case "jdbc" -> postgres.options(postgres.url(postgres.createDatabase()));
           case "zookeeper" ->
-              Map.of("zk", "zk://127.0.0.1:" + zooKeeper.getLocalPort() + "/" + work.getFileName());
+              Map.of("zk", "zk://" + zooKeeper.connectString() + "/" + work.getFileName());
           default -> Map.of();
         };
     return new Place(provider, work, options);

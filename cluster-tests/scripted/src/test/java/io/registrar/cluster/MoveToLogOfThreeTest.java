@@ -2,11 +2,11 @@ package io.registrar.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.release.BuiltRelease;
 import io.registrar.release.RunningProgram;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.FreePorts;
-import io.registrar.zookeeper.Quorum;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,19 +7,16 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.registrar.jdbc.MySqlServer;
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.leader.LeaderElector;
 import io.registrar.tck.fault.internal.FreePorts;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
-import org.apache.zookeeper.server.NIOServerCnxnFactory;
-import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,12 +45,7 @@ class LockStoragesTest {
   @Test
   void postgres() throws Exception {
     PostgresServer server = PostgresServer.shared();
-    check(
-        "jdbc",
-        Map.of(
-            "jdbc_url", server.url(server.createDatabase()),
-            "jdbc_user", server.user(),
-            "jdbc_password_file", server.passwordFile().toString()));
+    check("jdbc", server.options(server.url(server.createDatabase())));
   }
 
   @Test
@@ -64,13 +56,8 @@ class LockStoragesTest {
 
   @Test
   void zooKeeper(@TempDir Path data) throws Exception {
-    NIOServerCnxnFactory server = new NIOServerCnxnFactory();
-    server.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
-    server.startup(new ZooKeeperServer(data.toFile(), data.toFile(), 500));
-    try {
-      check("zookeeper", Map.of("zk", "zk://127.0.0.1:" + server.getLocalPort() + "/registrar"));
-    } finally {
-      server.shutdown();
+    try (EmbeddedServer server = EmbeddedServer.start(data)) {
+      check("zookeeper", Map.of("zk", "zk://" + server.connectString() + "/registrar"));
     }
   }
 

@@ -2,9 +2,9 @@ package io.registrar.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.zookeeper.Quorum;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.registrar.jdbc.internal.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.jdbc.TestDatabase;
 import io.registrar.spi.Storage;
 import io.registrar.tck.fault.Deadline;

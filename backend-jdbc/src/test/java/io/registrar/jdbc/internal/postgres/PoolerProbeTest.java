@@ -3,8 +3,8 @@ package io.registrar.jdbc.internal.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.jdbc.PoolingProxy;
-import io.registrar.jdbc.PostgresServer;
 import io.registrar.jdbc.TestDatabase;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;

@@ -1,8 +1,8 @@
 package io.registrar.campaign.cluster;
 
 import io.registrar.campaign.check.ExpiryRules.SecondClock;
-import io.registrar.jdbc.MySqlServer;
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.sql.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

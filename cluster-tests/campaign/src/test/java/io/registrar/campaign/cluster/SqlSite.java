@@ -1,6 +1,6 @@
 package io.registrar.campaign.cluster;
 
-import io.registrar.jdbc.SqlServer;
+import io.registrar.fixture.sql.SqlServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -3,8 +3,8 @@ package io.registrar.example.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.RegistryState;
-import io.registrar.jdbc.MySqlServer;
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.sql.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,10 +171,7 @@ class ClusterMigrationTest {
     return new MigrationEndpoint(
         "jdbc",
         "registry",
-        Map.of(
-            "jdbc_url", server.url(database),
-            "jdbc_user", PostgresServer.USER,
-            "jdbc_password_file", server.passwordFile().toString()),
+        server.options(server.url(database)),
         Files.createDirectory(directory.resolve("none")));
   }
 

@@ -2,7 +2,7 @@ package io.registrar.example.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.registrar.example.fleet;
 
-import io.registrar.jdbc.SqlServer;
+import io.registrar.fixture.sql.SqlServer;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.registrar.example.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.tck.fault.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.login.MasterAccess;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.internal.Requests;

@@ -3,7 +3,7 @@ package io.registrar.example.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.registrar.jdbc.MySqlServer;
+import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.nio.file.Files;

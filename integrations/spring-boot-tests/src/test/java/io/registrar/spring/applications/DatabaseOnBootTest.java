@@ -1,12 +1,12 @@
 package io.registrar.spring.applications;
 
-import static io.registrar.jdbc.PostgresServer.PASSWORD;
-import static io.registrar.jdbc.PostgresServer.USER;
+import static io.registrar.fixture.sql.PostgresServer.PASSWORD;
+import static io.registrar.fixture.sql.PostgresServer.USER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.jdbc.JdbcLogin;
-import io.registrar.jdbc.PostgresServer;
 import io.registrar.leader.LeaderElector;
 import java.net.PasswordAuthentication;
 import java.nio.file.Path;
