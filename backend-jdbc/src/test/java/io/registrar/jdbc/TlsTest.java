@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.tls.CertificateAuthority;
+import io.registrar.fixture.tls.CertificateAuthority.Issued;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
 import io.registrar.spi.IncompatibleException;
@@ -37,22 +39,21 @@ class TlsTest {
   private static final String UNKNOWN = "CommitUnknownException";
 
   @TempDir private static Path directory;
-  private static TestCertificate own;
+  private static Issued own;
   @AutoClose private static PostgresServer server;
 
   @BeforeAll
   static void start() throws Exception {
-    own = TestCertificate.create(directory.resolve("own"));
+    own = new CertificateAuthority(directory.resolve("own")).issue("server", "127.0.0.1");
     server = PostgresServer.startNew();
     server.requireTls(own.certificate(), own.key());
   }
 
   @Test
   void trustedServerIsUsedOverTlsAndAnUntrustedOneIsRefused() throws Exception {
-    TestCertificate foreign = TestCertificate.create(directory.resolve("foreign"));
+    CertificateAuthority foreign = new CertificateAuthority(directory.resolve("foreign"));
     TestDatabase database = TestDatabase.on(server);
-    try (Storage storage =
-        open(database, "?sslmode=verify-full&sslrootcert=" + own.certificate())) {
+    try (Storage storage = open(database, "?sslmode=verify-full&sslrootcert=" + own.authority())) {
       TestDatabase.lead(storage).commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
       assertThat(TestDatabase.records(storage)).containsEntry("a", "1");
     }
@@ -67,7 +68,7 @@ class TlsTest {
                     database,
                     database.url().replace("127.0.0.1", "localhost")
                         + "?sslmode=verify-full&sslrootcert="
-                        + own.certificate(),
+                        + own.authority(),
                     UNNAMED))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining("localhost");

@@ -1,9 +1,11 @@
 package io.registrar.zookeeper;
 
+import static io.registrar.fixture.tls.CertificateAuthority.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.zookeeper.ServerProcess;
+import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -12,10 +14,8 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.FreePorts;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -29,17 +29,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** TLS by ZooKeeper's own client settings, against a server that speaks nothing else. */
 @Tag("slow")
 class TlsTest {
-  private static final String PASSWORD = "changeit";
   private static @TempDir Path directory;
   @AutoClose private static ChildJvm server;
   private static String address;
+  private static CertificateAuthority ours;
 
   @BeforeAll
   static void start() throws Exception {
     int port = FreePorts.next();
     address = "zk://127.0.0.1:" + port + "/tls";
-    keyStore("server");
-    keyStore("stranger");
+    ours = new CertificateAuthority(directory.resolve("ours"));
     Path configuration = directory.resolve("server.cfg");
     Files.writeString(
         configuration,
@@ -57,16 +56,16 @@ class TlsTest {
         """,
             Files.createDirectory(directory.resolve("data")),
             port,
-            store("server"),
+            ours.keyStore("server", "127.0.0.1", "localhost"),
             PASSWORD));
     server = ChildJvm.start(ServerProcess.class, Duration.ofMinutes(10), configuration.toString());
     // The server may still be starting: opening waits for it.
-    open(clientTrusting("server"), Deadline.scaled(Duration.ofMinutes(2))).close();
+    open(clientTrusting(ours), Deadline.scaled(Duration.ofMinutes(2))).close();
   }
 
   @Test
   void recordsAreKeptOverTls() throws Exception {
-    try (Storage storage = Registries.open(address, clientTrusting("server"))) {
+    try (Storage storage = Registries.open(address, clientTrusting(ours))) {
       Registries.commit(Registries.lead(storage), "a", "1");
 
       assertThat(Registries.read(storage)).isEqualTo(Map.of("a", "1"));
@@ -75,7 +74,7 @@ class TlsTest {
 
   @Test
   void aServerThatIsNotTrustedIsNotUsed() throws Exception {
-    assertRefused(clientTrusting("stranger"));
+    assertRefused(clientTrusting(new CertificateAuthority(directory.resolve("stranger"))));
   }
 
   @Test
@@ -97,56 +96,19 @@ class TlsTest {
         StorageSettings.read(provider, RegistryName.DEFAULT, Path.of("."), options), timeout);
   }
 
-  /** A file of client settings; the trust store holds the named server's certificate. */
-  private static Map<String, String> clientTrusting(String whom) throws Exception {
+  /** A file of client settings whose trust store holds this authority alone. */
+  private static Map<String, String> clientTrusting(CertificateAuthority authority)
+      throws Exception {
     Path file =
         Files.writeString(
-            directory.resolve("client-" + whom + ".cfg"),
+            authority.certificate().resolveSibling("client.cfg"),
             """
             zookeeper.client.secure=true
             zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
             zookeeper.ssl.trustStore.location=%s
             zookeeper.ssl.trustStore.password=%s
             """
-                .formatted(store("trusting-" + whom), PASSWORD));
+                .formatted(authority.trustStore(), PASSWORD));
     return Map.of("zk_client_config", file.toString());
-  }
-
-  private static Path store(String whom) {
-    return directory.resolve(whom + ".p12");
-  }
-
-  /** A key with its self-signed certificate, and beside it a store that trusts that. */
-  private static void keyStore(String whom) throws Exception {
-    Process keytool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-alias",
-                whom,
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=127.0.0.1",
-                "-ext",
-                "SAN=ip:127.0.0.1,dns:localhost",
-                "-storetype",
-                "PKCS12",
-                "-keystore",
-                store(whom).toString(),
-                "-storepass",
-                PASSWORD)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    assertThat(keytool.waitFor()).isZero();
-    KeyStore trusting = KeyStore.getInstance("PKCS12");
-    trusting.load(null, null);
-    trusting.setCertificateEntry(
-        whom,
-        KeyStore.getInstance(store(whom).toFile(), PASSWORD.toCharArray()).getCertificate(whom));
-    try (OutputStream out = Files.newOutputStream(store("trusting-" + whom))) {
-      trusting.store(out, PASSWORD.toCharArray());
-    }
   }
 }

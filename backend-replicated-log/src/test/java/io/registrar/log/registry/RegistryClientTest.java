@@ -3,8 +3,9 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.tls.CertificateAuthority;
+import io.registrar.fixture.tls.CertificateAuthority.Issued;
 import io.registrar.log.internal.port.MemberAddress;
-import io.registrar.log.internal.transport.TestAuthority;
 import io.registrar.log.net.Security;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
@@ -41,7 +42,7 @@ class RegistryClientTest {
   private static final Duration CALL = TestEnsemble.CALL;
   private static final ReplicatedLogStorageProvider PROVIDER = new ReplicatedLogStorageProvider();
 
-  private static final String ALL = "DNS:member-1,DNS:member-2,DNS:member-3,DNS:member-4";
+  private static final String[] ALL = {"member-1", "member-2", "member-3", "member-4"};
 
   @TempDir private static Path authorities;
   private static Security.MutualTls old;
@@ -54,12 +55,16 @@ class RegistryClientTest {
 
   @BeforeAll
   static void issue() throws Exception {
-    TestAuthority authority = TestAuthority.create(authorities.resolve("old"));
-    old = authority.issue("members", ALL);
-    client = authority.issue("client", "");
-    fresh = TestAuthority.create(authorities.resolve("new")).issue("members", ALL);
+    CertificateAuthority authority = new CertificateAuthority(authorities.resolve("old"));
+    old = tls(authority.issue("members", ALL));
+    client = tls(authority.issue("client"));
+    fresh = tls(new CertificateAuthority(authorities.resolve("new")).issue("members", ALL));
     String both = Files.readString(old.authority()) + Files.readString(fresh.authority());
     put(authorities.resolve("both.pem"), both);
+  }
+
+  private static Security.MutualTls tls(Issued files) {
+    return new Security.MutualTls(files.certificate(), files.key(), files.authority());
   }
 
   @BeforeEach

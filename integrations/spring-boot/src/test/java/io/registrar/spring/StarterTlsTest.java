@@ -3,14 +3,13 @@ package io.registrar.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.tls.CertificateAuthority;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,35 +24,11 @@ class StarterTlsTest {
 
   @Test
   void itGoesOnlyToALeaderWithTlsThatItTrusts() throws Exception {
-    Path keys = work.resolve("keys.p12");
-    String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-    assertThat(
-            new ProcessBuilder(
-                    keytool,
-                    "-genkeypair",
-                    "-keyalg",
-                    "EC",
-                    "-dname",
-                    "CN=test",
-                    "-ext",
-                    "san=ip:127.0.0.1",
-                    "-keystore",
-                    keys.toString(),
-                    "-storepass",
-                    "secret")
-                .start()
-                .waitFor())
-        .isZero();
-    var store = KeyStore.getInstance(keys.toFile(), "secret".toCharArray());
-    String encoded =
-        Base64.getMimeEncoder().encodeToString(store.getCertificate("mykey").getEncoded());
-    String key =
-        Base64.getMimeEncoder()
-            .encodeToString(store.getKey("mykey", "secret".toCharArray()).getEncoded());
+    var web = new CertificateAuthority(work.resolve("tls")).issue("web", "127.0.0.1");
     List<String> bundle = new ArrayList<>();
-    bundle.add("--spring.ssl.bundle.pem.web.keystore.certificate=" + pem("CERTIFICATE", encoded));
-    bundle.add("--spring.ssl.bundle.pem.web.keystore.private-key=" + pem("PRIVATE KEY", key));
-    bundle.add("--spring.ssl.bundle.pem.web.truststore.certificate=" + pem("CERTIFICATE", encoded));
+    bundle.add("--spring.ssl.bundle.pem.web.keystore.certificate=file:" + web.certificate());
+    bundle.add("--spring.ssl.bundle.pem.web.keystore.private-key=file:" + web.key());
+    bundle.add("--spring.ssl.bundle.pem.web.truststore.certificate=file:" + web.authority());
     bundle.add("--server.ssl.bundle=web");
     bundle.add("--registrar.forward.ssl-bundle=web");
     String members = WebInstance.members();
@@ -115,9 +90,5 @@ class StarterTlsTest {
         .sslContext(tls)
         .build()
         .send(request, HttpResponse.BodyHandlers.ofString());
-  }
-
-  private static String pem(String type, String encoded) {
-    return "-----BEGIN " + type + "-----\n" + encoded + "\n-----END " + type + "-----\n";
   }
 }

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.registrar.fixture.tls.CertificateAuthority;
+import io.registrar.fixture.tls.CertificateAuthority.Issued;
 import io.registrar.internal.TlsMaterial;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.net.Security;
@@ -25,6 +27,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,7 +44,7 @@ class MutualTlsTest {
 
   @TempDir static Path directory;
 
-  private static TestAuthority ours;
+  private static CertificateAuthority ours;
   private static Security.MutualTls first;
   private static Security.MutualTls second;
   private static Security.MutualTls client;
@@ -49,14 +52,18 @@ class MutualTlsTest {
   private static Security.MutualTls secondOfOthers;
 
   @BeforeAll
-  static void issue() throws IOException, InterruptedException, GeneralSecurityException {
-    ours = TestAuthority.create(directory.resolve("ours"));
-    first = ours.issue("first", "DNS:member-1");
-    second = ours.issue("second", "DNS:member-2,DNS:host2.example");
-    client = ours.issue("client", "");
-    TestAuthority other = TestAuthority.create(directory.resolve("other"));
-    firstOfOthers = other.issue("first", "DNS:member-1");
-    secondOfOthers = other.issue("second", "DNS:member-2");
+  static void issue() throws IOException, GeneralSecurityException {
+    ours = new CertificateAuthority(directory.resolve("ours"));
+    first = tls(ours.issue("first", "member-1"));
+    second = tls(ours.issue("second", "member-2", "host2.example"));
+    client = tls(ours.issue("client"));
+    CertificateAuthority other = new CertificateAuthority(directory.resolve("other"));
+    firstOfOthers = tls(other.issue("first", "member-1"));
+    secondOfOthers = tls(other.issue("second", "member-2"));
+  }
+
+  private static Security.MutualTls tls(Issued files) {
+    return new Security.MutualTls(files.certificate(), files.key(), files.authority());
   }
 
   private static TestPeer start(int id, Security security) throws IOException {
@@ -90,7 +97,8 @@ class MutualTlsTest {
   /** Whichever end finds it wrong, and whichever has dialed. */
   @Test
   void rejectedCertificateIsLoggedByItsOwner() throws Exception {
-    Security.MutualTls expired = ours.issue("late", "DNS:member-2", "-40d");
+    Instant longAgo = Instant.now().minus(Duration.ofDays(40));
+    Security.MutualTls expired = tls(ours.issue("late", "CN=late", longAgo, "member-2"));
     Logger logger = (Logger) LoggerFactory.getLogger("io.registrar.log.net");
     Security.MutualTls foreign =
         new Security.MutualTls(

@@ -2,6 +2,7 @@ package io.registrar.example.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.tls.ManualCertificates;
 import io.registrar.login.DrawnSecret;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
@@ -12,8 +13,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,15 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
 class SecurityRolloutTest {
   private static final int AGENTS = Integer.getInteger("fleet.agents", 2_000);
   private static final int MASTERS = 3;
-  private static final Pattern COMMANDS =
-      Pattern.compile("```sh certificates\n(.*?)\n```", Pattern.DOTALL);
 
   private final Population population = new Population(1);
   @TempDir private Path directory;
 
   @Test
   void nobodyIsLockedOutAndNothingIsLost() throws Exception {
-    makeCertificates();
+    ManualCertificates.make(directory);
     Path credentials = directory.resolve("credentials");
     Path secrets = letIn(credentials, "secrets");
     Path journal = directory.resolve("fleet.log");
@@ -121,19 +118,5 @@ class SecurityRolloutTest {
     }
     Files.write(credentials, known);
     return Files.write(directory.resolve(secrets), told);
-  }
-
-  /** By the very commands that the documentation gives. */
-  private void makeCertificates() throws IOException, InterruptedException {
-    Matcher commands = COMMANDS.matcher(Files.readString(Path.of("../../docs/security.md")));
-    assertThat(commands.find()).isTrue();
-    int status =
-        new ProcessBuilder("sh", "-e", "-c", commands.group(1))
-            .directory(directory.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("openssl.log").toFile())
-            .start()
-            .waitFor();
-    assertThat(status).isZero();
   }
 }

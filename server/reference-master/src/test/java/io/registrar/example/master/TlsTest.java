@@ -12,6 +12,8 @@ import io.registrar.admin.internal.http.HttpServer;
 import io.registrar.admin.internal.route.Extension;
 import io.registrar.example.master.flag.FlagReader;
 import io.registrar.example.master.flag.MasterFlags;
+import io.registrar.fixture.tls.CertificateAuthority;
+import io.registrar.fixture.tls.ManualCertificates;
 import io.registrar.login.Pem;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.tck.fault.internal.FreePorts;
@@ -29,6 +31,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
@@ -43,13 +46,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 class TlsTest {
   @TempDir private static Path directory;
-  private static Certificates certificates;
+  private static ManualCertificates certificates;
 
   @TempDir private Path work;
 
   @BeforeAll
   static void make() throws Exception {
-    certificates = Certificates.make(directory);
+    certificates = ManualCertificates.make(directory);
   }
 
   @Tag("slow")
@@ -147,12 +150,8 @@ class TlsTest {
 
   @Test
   void theMostSpecificCommonNameLogsIn() throws Exception {
-    String issue =
-        "openssl req -new -newkey rsa:2048 -nodes -keyout alice.key -subj /DC=example/CN=Users/CN=alice"
-            + " | openssl x509 -req -CA http-authority.pem -CAkey http-authority.key -out alice.pem";
-    assertThat(
-            new ProcessBuilder("sh", "-c", issue).directory(directory.toFile()).start().waitFor())
-        .isZero();
+    CertificateAuthority authority = new CertificateAuthority(directory);
+    authority.issue("alice", "DC=example,CN=Users,CN=alice", Instant.now());
     try (RunningMaster master =
         RunningMaster.start(
             StorageCatalog.discover(),
@@ -160,7 +159,7 @@ class TlsTest {
             "--authenticate_agents=true",
             certificates.flag("tls_cert", "master-1.pem"),
             certificates.flag("tls_key", "master-1.key"),
-            certificates.flag("tls_ca", "http-authority.pem"))) {
+            "--tls_ca=" + authority.certificate())) {
       assertThat(put(client("alice"), master.address() + "/agents/alice")).isEqualTo(201);
       assertThat(put(client("alice"), master.address() + "/agents/Users")).isEqualTo(403);
     }
