@@ -3,6 +3,7 @@ package io.registrar.release;
 import io.registrar.tck.fault.internal.ReleaseCheckout;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,8 +37,7 @@ public record BuiltRelease(Path checkout) {
   }
 
   /** The command that starts a program: its module, and its main class. */
-  public List<String> command(String module, String mainClass, List<String> arguments)
-      throws IOException {
+  public List<String> command(String module, String mainClass, List<String> arguments) {
     // Up to 1.1.0, the supported programs were among the examples.
     String folder =
         Files.exists(checkout.resolve("server/" + module + "/pom.xml")) ? "server" : "examples";
@@ -48,6 +48,8 @@ public record BuiltRelease(Path checkout) {
           .filter(jar -> jar.endsWith(".jar") && !jar.endsWith("-sources.jar"))
           .filter(jar -> !jar.endsWith("-javadoc.jar"))
           .forEach(classPath::add);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     List<String> command =
         new ArrayList<>(

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.Quorum;
+import io.registrar.fixture.process.Cluster;
+import io.registrar.fixture.process.Command;
+import io.registrar.fixture.process.Ports;
+import io.registrar.fixture.process.Program;
+import io.registrar.jdbc.MySqlServer;
+import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
@@ -46,7 +51,7 @@ class RollingUpgradeTest {
 
   @TempDir private Path work;
   private final List<Integer> ports = new ArrayList<>();
-  private final List<RunningProgram> masters = new ArrayList<>();
+  private final Cluster<Program> masters = new Cluster<>(Duration.ofMinutes(2));
   private final List<BuiltRelease> versions = new ArrayList<>();
 
   /** What a master is told of its storage: it depends on its place. */
@@ -69,11 +74,7 @@ class RollingUpgradeTest {
   @ParameterizedTest
   @MethodSource("releases")
   void theReplicatedLog(Release release) throws Exception {
-    String members = "";
-    for (int place = 1; place <= MASTERS; place++) {
-      members += (place == 1 ? "" : ",") + place + "@127.0.0.1:" + FreePorts.next();
-    }
-    String all = members;
+    String all = new Ports().members(MASTERS);
     upgrade(
         release,
         place ->
@@ -127,7 +128,7 @@ class RollingUpgradeTest {
     for (int place = 1; place <= MASTERS; place++) {
       ports.add(FreePorts.next());
       versions.add(earlier);
-      masters.add(start(place, storage));
+      start(place, storage);
     }
     ExecutorService agents = Executors.newFixedThreadPool(2);
     AtomicBoolean listening = new AtomicBoolean(true);
@@ -136,14 +137,14 @@ class RollingUpgradeTest {
       Future<Void> listener = agents.submit(() -> mirror.followWhile(listening::get));
       AtomicBoolean enough = new AtomicBoolean();
       Future<Integer> worst = agents.submit(() -> comeAndGoUntil(enough));
-      awaitLeader(storage);
+      awaitLeader();
       for (int change = 0; change < CHANGES; change++) {
         // Whoever leads goes first, so that the lead moves between the versions.
         int place = change % 2 == 0 ? leader() : other(leader());
-        masters.get(place - 1).close();
+        masters.member(place).shutDown();
         versions.set(place - 1, versions.get(place - 1) == earlier ? TODAY : earlier);
-        masters.set(place - 1, start(place, storage));
-        awaitLeader(storage);
+        start(place, storage);
+        awaitLeader();
       }
       enough.set(true);
       assertThat(worst.get()).isZero();
@@ -155,9 +156,7 @@ class RollingUpgradeTest {
     } finally {
       listening.set(false);
       agents.shutdownNow();
-      for (RunningProgram master : masters) {
-        master.close();
-      }
+      masters.close();
     }
   }
 
@@ -173,15 +172,15 @@ class RollingUpgradeTest {
     return fresh.agents();
   }
 
-  private RunningProgram start(int place, StorageFlags storage) throws IOException {
+  private void start(int place, StorageFlags storage) {
     List<String> flags = new ArrayList<>(storage.of(place));
     flags.add("--port=" + ports.get(place - 1));
     flags.add("--work_dir=" + work.resolve("master" + place));
-    return RunningProgram.start(
+    List<String> command =
         versions
             .get(place - 1)
-            .command("reference-master", "io.registrar.example.master.Main", flags),
-        work.resolve("master" + place + ".out"));
+            .command("reference-master", "io.registrar.example.master.Main", flags);
+    masters.start(place, () -> new Program("master" + place, Command.of(command)));
   }
 
   /** The place of the master that leads; 0 if none does. */
@@ -199,30 +198,14 @@ class RollingUpgradeTest {
   }
 
   /** Until one leads, and the others are there to take over. */
-  private void awaitLeader(StorageFlags storage) {
-    for (RunningProgram master : masters) {
-      master.await(" at http://");
-    }
-    Deadline.after(Duration.ofMinutes(2))
-        .await(
-            "a master leads",
-            () -> {
-              startWhatHasEnded(storage);
-              return leader() != 0;
-            });
-  }
-
-  /** As a supervisor does: on a busy machine a master may lose its lease, and ends by default. */
-  private void startWhatHasEnded(StorageFlags storage) {
-    for (int place = 1; place <= MASTERS; place++) {
-      if (!masters.get(place - 1).isAlive()) {
-        try {
-          masters.set(place - 1, start(place, storage));
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
-      }
-    }
+  private void awaitLeader() {
+    masters.members().forEach(master -> master.await(" at http://"));
+    masters.await(
+        "a master leads",
+        () -> {
+          masters.restartEnded(); // on a busy machine a master may lose its lease, and then ends
+          return leader() != 0;
+        });
   }
 
   private static boolean isReady(int port) {
@@ -252,11 +235,10 @@ class RollingUpgradeTest {
     List<String> flags =
         new ArrayList<>(List.of("--master=" + all, "--file=" + work.resolve("fleet.log")));
     flags.addAll(List.of(more));
-    try (RunningProgram fleet =
-        RunningProgram.start(
-            TODAY.command("agent-fleet", "io.registrar.example.fleet.Main", flags),
-            work.resolve("fleet.out"))) {
-      int status = fleet.awaitEnd();
+    List<String> command = TODAY.command("agent-fleet", "io.registrar.example.fleet.Main", flags);
+    try (Program fleet =
+        new Program("fleet", Command.of(command).patience(Duration.ofMinutes(10)))) {
+      int status = fleet.awaitExit();
       if (status != 0) {
         System.err.println(fleet.text());
       }

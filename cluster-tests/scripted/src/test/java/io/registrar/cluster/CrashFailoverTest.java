@@ -3,20 +3,30 @@ package io.registrar.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.cluster.ElectingServer.Kind;
+import io.registrar.example.fleet.ChildMaster;
+import io.registrar.fixture.process.Cluster;
+import io.registrar.fixture.process.Command;
+import io.registrar.fixture.process.Ports;
 import io.registrar.release.BuiltRelease;
 import io.registrar.release.Release;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.TcpProxy;
 import io.registrar.tck.fault.internal.FreePorts;
+import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reference masters with crash detection, on real servers: only a leader's death ends its lead. */
 class CrashFailoverTest {
+  private static final String MAIN = "io.registrar.example.master.Main";
   private static final String ON = "--crash_detection=127.0.0.1:0";
   private static final String WATCHES = "watching the leader at";
   private static final String DEPOSED = "the leader's port at";
@@ -38,16 +49,18 @@ class CrashFailoverTest {
   /** Several times what a deposal takes. */
   private static final Duration A_WHILE = Duration.ofMillis(1_500);
 
+  private static final Function<List<String>, Command> TODAY =
+      flags -> ChildMaster.command(flags, ChildMaster.SMALL_HEAP);
+
   @TempDir private static Path built;
   @TempDir private Path work;
-  private final List<MasterProcess> masters = new ArrayList<>();
+  private final Cluster<ChildMaster> masters = new Cluster<>(STARTS_WITHIN);
+  private final Ports ports = new Ports();
   private ElectingServer server;
 
   @AfterEach
   void stop() throws Exception {
-    for (MasterProcess master : masters) {
-      master.program().kill();
-    }
+    masters.close();
     if (server != null) {
       server.close();
     }
@@ -57,17 +70,17 @@ class CrashFailoverTest {
   @EnumSource(names = {"POSTGRESQL", "ZOOKEEPER"})
   @Tag("slow")
   void aKillIsNoticedLongBeforeTheLeaseEndsAndAPauseIsNot(Kind kind) throws Exception {
-    MasterProcess leader = leader(kind, ON);
-    MasterProcess standby = watcher();
+    ChildMaster leader = leader(kind, ON);
+    ChildMaster standby = watcher();
 
-    leader.program().signal("STOP");
+    leader.pause();
     staysStandby(standby);
-    leader.program().signal("CONT");
-    leader.awaitWrite(BEFORE_THE_LEASE);
-    assertThat(standby.program().text()).doesNotContain(DEPOSED, ELECTED);
+    leader.resume();
+    awaitWrite(leader, BEFORE_THE_LEASE);
+    assertThat(standby.text()).doesNotContain(DEPOSED, ELECTED);
 
-    leader.program().kill();
-    standby.awaitWrite(BEFORE_THE_LEASE);
+    leader.kill();
+    awaitWrite(standby, BEFORE_THE_LEASE);
   }
 
   @Tag("full")
@@ -80,21 +93,21 @@ class CrashFailoverTest {
   @ParameterizedTest
   @EnumSource
   void aRestartOfTheServerOrOfAProxyDeposesNobody(Kind kind) throws Exception {
-    MasterProcess leader = leader(kind, ON);
-    MasterProcess standby = watcher();
+    ChildMaster leader = leader(kind, ON);
+    ChildMaster standby = watcher();
 
     server.proxy.partition();
     staysStandby(standby);
     server.proxy.heal();
-    Deadline.after(STARTS_WITHIN).await("one leads", () -> leader.writes() || standby.writes());
+    masters.await("one leads", () -> writes(leader) || writes(standby));
     server.kill();
     server.resume();
-    Deadline.after(STARTS_WITHIN).await("one leads", () -> leader.writes() || standby.writes());
+    masters.await("one leads", () -> writes(leader) || writes(standby));
 
-    assertThat(leader.program().text() + standby.program().text()).doesNotContain(DEPOSED);
+    assertThat(leader.text() + standby.text()).doesNotContain(DEPOSED);
     if (kind != Kind.ZOOKEEPER) { // there a leader steps down whenever it loses its connection
       staysStandby(standby);
-      assertThat(leader.program().text()).containsOnlyOnce(ELECTED);
+      assertThat(leader.text()).containsOnlyOnce(ELECTED);
     }
   }
 
@@ -104,8 +117,8 @@ class CrashFailoverTest {
   @EnumSource
   void aLeaderBehindAPathThatRefusesCallsItsDeposalOff(Kind kind) throws Exception {
     int port = FreePorts.next();
-    MasterProcess leader;
-    MasterProcess standby;
+    ChildMaster leader;
+    ChildMaster standby;
     try (TcpProxy path = TcpProxy.to(new InetSocketAddress("127.0.0.1", port))) {
       String both = "127.0.0.1:" + port + ",127.0.0.1:" + path.address().getPort();
       leader = leader(kind, "--crash_detection=" + both);
@@ -115,15 +128,13 @@ class CrashFailoverTest {
     Deadline.after(BEFORE_THE_LEASE)
         .await(
             "the standby has decided",
-            () ->
-                List.of("the leader lives", DEPOSED).stream()
-                    .anyMatch(standby.program().text()::contains));
+            () -> List.of("the leader lives", DEPOSED).stream().anyMatch(standby.text()::contains));
 
     staysStandby(standby);
-    leader.awaitWrite(BEFORE_THE_LEASE);
+    awaitWrite(leader, BEFORE_THE_LEASE);
     // On ZooKeeper, the renewals must not have cost the standby its watch on the leader's node.
-    leader.program().close();
-    standby.awaitWrite(BEFORE_THE_LEASE);
+    leader.shutDown();
+    awaitWrite(standby, BEFORE_THE_LEASE);
   }
 
   @Tag("full")
@@ -131,71 +142,99 @@ class CrashFailoverTest {
   @EnumSource
   void releaseOneTakesOverIsNeverDeposedAndKeepsTheRecord(Kind kind) throws Exception {
     BuiltRelease release = BuiltRelease.of(Release.V1_0_0, built);
-    MasterProcess.Version old =
-        flags -> release.command("reference-master", MasterProcess.MAIN, flags);
-    MasterProcess first = leader(kind, ON);
-    MasterProcess earlier = start(old);
-    earlier.program().await(" at http://");
-    MasterProcess watcher = watcher();
+    ChildMaster first = leader(kind, ON);
+    ChildMaster earlier =
+        start(flags -> Command.of(release.command("reference-master", MAIN, flags)));
+    earlier.await(" at http://");
+    ChildMaster watcher = watcher();
 
     // The watcher deposes, whoever then wins. A hand-over leaves the lead with 1.0.0.
-    first.program().kill();
-    Deadline.after(BEFORE_THE_LEASE).await("one leads", () -> earlier.writes() || watcher.writes());
-    watcher.program().close();
-    earlier.awaitWrite(BEFORE_THE_LEASE);
+    first.kill();
+    Deadline.after(BEFORE_THE_LEASE).await("one leads", () -> writes(earlier) || writes(watcher));
+    watcher.shutDown();
+    awaitWrite(earlier, BEFORE_THE_LEASE);
 
     // The record names a port that refuses now.
-    MasterProcess later = start(MasterProcess::today, ON);
-    later.program().await(" at http://");
+    ChildMaster later = start(TODAY, ON);
+    later.await(" at http://");
     staysStandby(later);
-    assertThat(later.program().text()).doesNotContain(WATCHES);
-    assertThat(earlier.get("/records")).contains("\"registrar-crash-detection\":1");
+    assertThat(later.text()).doesNotContain(WATCHES);
+    assertThat(Requests.send("GET", url(earlier, "/records"), "").body())
+        .contains("\"registrar-crash-detection\":1");
 
-    earlier.program().close();
-    later.awaitWrite(BEFORE_THE_LEASE);
+    earlier.shutDown();
+    awaitWrite(later, BEFORE_THE_LEASE);
   }
 
   @Test
   void aPortInUseStopsTheStart() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String address = "127.0.0.1:" + taken.getLocalPort();
-      List<String> flags = List.of("--registry=in_memory", "--crash_detection=" + address);
-      MasterProcess master = MasterProcess.start(MasterProcess::today, work, flags);
-      masters.add(master);
-      assertThat(master.program().awaitEnd()).isEqualTo(3);
-      assertThat(master.program().text()).contains("--crash_detection", "listen at " + address);
+      ChildMaster master = start(TODAY, "--registry=in_memory", "--crash_detection=" + address);
+      assertThat(master.awaitExit()).isEqualTo(3);
+      assertThat(master.text()).contains("--crash_detection", "listen at " + address);
     }
   }
 
-  private MasterProcess leader(Kind kind, String... flags) throws Exception {
+  private ChildMaster leader(Kind kind, String... flags) throws Exception {
     server = kind.start(Files.createDirectory(work.resolve("server")));
-    MasterProcess leader = start(MasterProcess::today, flags);
-    leader.program().await(ELECTED);
-    leader.awaitWrite(STARTS_WITHIN);
+    ChildMaster leader = start(TODAY, flags);
+    leader.await(ELECTED);
+    awaitWrite(leader, STARTS_WITHIN);
     return leader;
   }
 
-  private MasterProcess watcher() throws IOException {
-    MasterProcess standby = start(MasterProcess::today, ON);
-    standby.program().await(WATCHES);
+  private ChildMaster watcher() {
+    ChildMaster standby = start(TODAY, ON);
+    standby.await(WATCHES);
     return standby;
   }
 
-  private MasterProcess start(MasterProcess.Version version, String... more) throws IOException {
-    List<String> flags = new ArrayList<>(server.flags());
+  private ChildMaster start(Function<List<String>, Command> version, String... more) {
+    int id = masters.members().size() + 1;
+    List<String> flags = new ArrayList<>(server == null ? List.of() : server.flags());
     flags.addAll(List.of(more));
-    MasterProcess master = MasterProcess.start(version, work, flags);
-    masters.add(master);
-    return master;
+    flags.add("--port=" + ports.of(id));
+    flags.add("--work_dir=" + work.resolve("master" + id));
+    flags.add("--after_lost_lead=standby");
+    Command command = version.apply(flags).patience(Duration.ofMinutes(3));
+    return masters.start(id, () -> new ChildMaster(command));
   }
 
-  private static void staysStandby(MasterProcess standby) {
+  private void awaitWrite(ChildMaster master, Duration within) {
+    Deadline.after(within).await(url(master, "/") + " takes a write", () -> writes(master));
+  }
+
+  /** Whether it has acknowledged a new agent itself. */
+  private boolean writes(ChildMaster master) {
+    try {
+      URI agent = url(master, "/agents/" + UUID.randomUUID());
+      HttpURLConnection request = (HttpURLConnection) agent.toURL().openConnection();
+      request.setInstanceFollowRedirects(false);
+      request.setReadTimeout(30_000);
+      request.setRequestMethod("PUT");
+      request.setRequestProperty("Content-Type", "application/json");
+      request.setDoOutput(true);
+      request
+          .getOutputStream()
+          .write("{\"hostname\":\"h\",\"port\":1}".getBytes(StandardCharsets.UTF_8));
+      return request.getResponseCode() == 201;
+    } catch (IOException notListeningYet) {
+      return false;
+    }
+  }
+
+  private URI url(ChildMaster master, String path) {
+    return ports.url(masters.idOf(master)).resolve(path);
+  }
+
+  private static void staysStandby(ChildMaster standby) {
     Deadline observed = Deadline.after(A_WHILE);
     Deadline.after(STARTS_WITHIN)
         .await(
             "a while has passed",
             () -> {
-              assertThat(standby.program().text()).doesNotContain(DEPOSED, ELECTED);
+              assertThat(standby.text()).doesNotContain(DEPOSED, ELECTED);
               return observed.hasPassed();
             });
   }

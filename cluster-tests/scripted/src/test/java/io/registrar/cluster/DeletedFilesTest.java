@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
+import io.registrar.fixture.process.Ports;
 import io.registrar.leader.LeaderElector;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,10 +32,7 @@ class DeletedFilesTest {
 
   @Test
   void aStandbyOnTheLogIsOutOfOrder() throws IOException {
-    String members =
-        IntStream.rangeClosed(1, 3)
-            .mapToObj(id -> id + "@127.0.0.1:" + FreePorts.next())
-            .collect(Collectors.joining(","));
+    String members = new Ports().members(3);
     for (int id = 1; id <= 3; id++) {
       var options = Map.of("log_members", members, "log_replica_id", Integer.toString(id));
       masters.add(LeaderElector.on("replicated_log", work.resolve("m" + id), options).start());

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.process.Ports;
+import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.internal.FreePorts;
 import java.net.Socket;
@@ -19,7 +21,6 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -57,10 +58,7 @@ class LeasedWorkersTest {
 
   @Test
   void onTheLog() throws Exception {
-    String members =
-        IntStream.rangeClosed(1, 3)
-            .mapToObj(id -> id + "@127.0.0.1:" + FreePorts.next())
-            .collect(Collectors.joining(","));
+    String members = new Ports().members(3);
     storage = i -> List.of("replicated_log", "log_members=" + members, "log_replica_id=" + (i + 1));
     throughAllFaults();
   }

@@ -8,6 +8,8 @@ import io.registrar.RegistrarOptions;
 import io.registrar.RegistryHead;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.EmbeddedServer;
+import io.registrar.example.fleet.ChildMaster;
+import io.registrar.jdbc.PostgresServer;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
@@ -47,8 +49,6 @@ class MoveAtScaleTest {
   private static final int BATCH = 2_000;
   private static final int MOVED = 8;
   private static final Duration LIFE = Duration.ofMinutes(15);
-  private static final String LEADS = "reference-master leads at ";
-  private static final Class<?> MASTER = io.registrar.example.master.Main.class;
   private static final Class<?> FLEET = io.registrar.example.fleet.Main.class;
   private static final Class<?> COMMAND = io.registrar.cli.Main.class;
 
@@ -58,6 +58,10 @@ class MoveAtScaleTest {
   private record Place(String provider, Path work, Map<String, String> options) {
     Storage open() throws Exception {
       return OpenedRegistry.open(provider, work, options);
+    }
+
+    ChildMaster startMaster() {
+      return new ChildMaster(ChildMaster.command(List.of(flagsAfter("--port=0"))).patience(LIFE));
     }
 
     String[] flagsAfter(String... words) {
@@ -93,7 +97,7 @@ class MoveAtScaleTest {
       assertSameRecords(SnapshotFile.open(file), copy);
       from = to;
     }
-    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+    try (ChildMaster master = from.startMaster()) {
       awaitLeadAndCheck(master, from);
     }
   }
@@ -101,7 +105,7 @@ class MoveAtScaleTest {
   @Test
   void oneMasterKeepsLeading() throws Exception {
     Place from = filled();
-    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+    try (ChildMaster master = from.startMaster()) {
       String at = awaitLeadAndCheck(master, from);
       try (ChildJvm fleet = startFleet(at);
           WriteGapProbe probe = new WriteGapProbe(at.substring("--master=".length()))) {
@@ -121,7 +125,7 @@ class MoveAtScaleTest {
         assertThat(fleet.isAlive()).as(fleet.errorText()).isTrue();
       }
     }
-    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+    try (ChildMaster master = from.startMaster()) {
       awaitLeadAndCheck(master, from);
     }
     try (Storage storage = from.open();
@@ -131,7 +135,7 @@ class MoveAtScaleTest {
   }
 
   private void saveAndMigrate(Place from, Path file, Place to) throws Exception {
-    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+    try (ChildMaster master = from.startMaster()) {
       String at = awaitLeadAndCheck(master, from);
       long before = journal().toFile().length();
       try (ChildJvm fleet = startFleet(at)) {
@@ -149,9 +153,9 @@ class MoveAtScaleTest {
   }
 
   /** Checks that all that was acknowledged is there, and returns the master's address as a flag. */
-  private String awaitLeadAndCheck(ChildJvm master, Place place) throws Exception {
+  private String awaitLeadAndCheck(ChildMaster master, Place place) throws Exception {
     long began = System.nanoTime();
-    String at = "--master=" + master.await(LEADS).substring(LEADS.length()).split("[ ,]")[0];
+    String at = "--master=" + master.leading().address();
     System.out.printf(
         Locale.ROOT,
         "%s: a new master leads after %.1f s%n",

@@ -7,17 +7,20 @@ import io.registrar.release.BuiltRelease;
 import io.registrar.release.RunningProgram;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.FreePorts;
+import io.registrar.example.fleet.ChildMaster;
+import io.registrar.fixture.process.Cluster;
+import io.registrar.fixture.process.Command;
+import io.registrar.fixture.process.Ports;
+import io.registrar.fixture.process.Program;
+import io.registrar.zookeeper.Quorum;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,20 +35,14 @@ import org.junit.jupiter.api.io.TempDir;
 class MoveToLogOfThreeTest {
   private static final Pattern SCRIPT = Pattern.compile("(?ms)^( *)```sh[^\\n]*\\n(.*?)^ *```");
   private static final Duration SOON = Duration.ofMinutes(3);
+  private static final Duration ENDS_WITHIN = Duration.ofMinutes(10);
   private static final List<Integer> MACHINES = List.of(1, 2, 3);
   private static final int MOVED = 8;
 
   @TempDir private Path home;
-  private final Map<Integer, Integer> httpPorts = new TreeMap<>();
-  private final Map<Integer, Integer> logPorts = new TreeMap<>();
-  private final Map<Integer, RunningProgram> masters = new TreeMap<>();
-
-  @AfterEach
-  void stopMasters() throws InterruptedException {
-    for (RunningProgram master : masters.values()) {
-      master.close();
-    }
-  }
+  private final Ports httpPorts = new Ports();
+  private final Ports logPorts = new Ports();
+  @AutoClose private final Cluster<ChildMaster> masters = new Cluster<>(SOON);
 
   @Test
   void fromZooKeeperByTheRunbook() throws Exception {
@@ -56,14 +53,14 @@ class MoveToLogOfThreeTest {
       for (int machine : MACHINES) {
         restart(machine).await(machine == 1 ? "leads at" : " at http://");
       }
-      try (RunningProgram fleet = fleet("--agents=200", "--churn=2000000000", "--concurrency=2")) {
+      try (Program fleet = fleet("--agents=200", "--churn=2000000000", "--concurrency=2")) {
         awaitChanges();
         run(1, steps.get(0));
         for (int machine : MACHINES) {
           run(machine, steps.get(1).replace("N=1", "N=" + machine));
         }
         for (int machine : List.of(2, 3)) {
-          assertThat(master(machine).awaitEnd()).isEqualTo(MOVED);
+          assertThat(masters.member(machine).awaitExit()).isEqualTo(MOVED);
           run(machine, steps.get(2));
           assertThat(Files.deleteIfExists(home.resolve("restart"))).isTrue();
           restart(machine);
@@ -72,26 +69,25 @@ class MoveToLogOfThreeTest {
         awaitHealthy();
         awaitChanges();
         assertThat(fleet.isAlive()).as(fleet.text()).isTrue();
+        fleet.shutDown();
       }
     }
     restart(1); // with its new flags, and without ZooKeeper
     awaitHealthy();
     assertThat(run(1, "registrar member list --master=$M")).doesNotContain("learner");
-    try (RunningProgram check = fleet("--check")) {
-      assertThat(check.awaitEnd()).as(check.text()).isZero();
+    try (Program check = fleet("--check")) {
+      assertThat(check.awaitExit()).as(check.text()).isZero();
     }
   }
 
   private void install(String zooKeeper) throws Exception {
     for (int machine : MACHINES) {
-      httpPorts.put(machine, FreePorts.next());
-      logPorts.put(machine, FreePorts.next());
       Files.createDirectory(etc(machine));
       Files.write(
           etc(machine).resolve("reference-master.flags"),
           List.of(
               "work_dir=" + home.resolve("work" + machine),
-              "port=" + httpPorts.get(machine),
+              "port=" + httpPorts.of(machine),
               "after_lost_lead=standby",
               "registry=zookeeper",
               "zk=" + zooKeeper,
@@ -120,7 +116,7 @@ class MoveToLogOfThreeTest {
             .replace("/etc/registrar", etc(machine).toString())
             .replace("$IP:5051", "10.0.0." + machine + ":5051");
     for (int each : MACHINES) {
-      local = local.replace("10.0.0." + each + ":5051", "127.0.0.1:" + logPorts.get(each));
+      local = local.replace("10.0.0." + each + ":5051", logPorts.address(each));
     }
     String shell =
         String.join(
@@ -132,9 +128,9 @@ class MoveToLogOfThreeTest {
             "systemctl() { [ \"$*\" = 'restart reference-master' ] && touch restart; }",
             local);
     Path file = Files.writeString(home.resolve("step.sh"), shell);
-    try (RunningProgram bash =
-        RunningProgram.start(List.of("bash", file.toString()), home.resolve("step.out"))) {
-      assertThat(bash.awaitEnd()).as("%s%n%s", local, bash.text()).isZero();
+    try (Program bash =
+        new Program("step", Command.of(List.of("bash", file.toString())).patience(ENDS_WITHIN))) {
+      assertThat(bash.awaitExit()).as("%s%n%s", local, bash.text()).isZero();
       return bash.text();
     }
   }
@@ -147,33 +143,23 @@ class MoveToLogOfThreeTest {
 
   private void awaitChanges() {
     long before = journal().toFile().length();
-    Deadline.after(SOON)
-        .await("the fleet is at work", () -> journal().toFile().length() > before + 10_000);
+    masters.await("the fleet is at work", () -> journal().toFile().length() > before + 10_000);
   }
 
-  private RunningProgram restart(int machine) throws Exception {
-    if (masters.containsKey(machine)) {
-      master(machine).close();
-    }
+  private ChildMaster restart(int machine) {
+    masters.history(machine).forEach(Program::shutDown);
     String flags = "--flags_file=" + etc(machine).resolve("reference-master.flags");
-    masters.put(
-        machine,
-        RunningProgram.start(
-            java(io.registrar.example.master.Main.class, List.of(flags)),
-            home.resolve("master" + machine + ".out")));
-    return master(machine);
+    Command command = ChildMaster.command(List.of(flags), ChildMaster.SMALL_HEAP);
+    return masters.start(machine, () -> new ChildMaster(command.patience(ENDS_WITHIN)));
   }
 
-  private RunningProgram master(int machine) {
-    return Objects.requireNonNull(masters.get(machine));
-  }
-
-  private RunningProgram fleet(String... more) throws IOException {
+  private Program fleet(String... more) {
     List<String> flags = new ArrayList<>(List.of(more));
     flags.add("--master=" + String.join(",", MACHINES.stream().map(this::url).toList()));
     flags.add("--file=" + journal());
-    return RunningProgram.start(
-        java(io.registrar.example.fleet.Main.class, flags), home.resolve("fleet.out"));
+    return new Program(
+        "fleet",
+        Command.of(java(io.registrar.example.fleet.Main.class, flags)).patience(ENDS_WITHIN));
   }
 
   private static List<String> java(Class<?> main, List<String> arguments) {
@@ -186,7 +172,7 @@ class MoveToLogOfThreeTest {
   }
 
   private String url(int machine) {
-    return "http://127.0.0.1:" + httpPorts.get(machine);
+    return httpPorts.url(machine).toString();
   }
 
   private Path etc(int machine) {

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.Quorum;
+import io.registrar.fixture.process.GrowingFile;
+import io.registrar.fixture.process.Ports;
+import io.registrar.fixture.process.Program;
+import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,10 +94,7 @@ class SparkFailoverTest {
   }
 
   private IntFunction<String> log(String more) {
-    List<Integer> ports = SparkMasters.freePorts(3);
-    String members =
-        String.join(
-            ",", Stream.of(0, 1, 2).map(it -> (it + 1) + "@127.0.0.1:" + ports.get(it)).toList());
+    String members = new Ports().members(3);
     return place ->
         storage("replicated_log", place)
             + more
@@ -121,7 +122,7 @@ class SparkFailoverTest {
     String[] flags = series.thorough() ? new String[0] : new String[] {SparkHome.UNVERIFIED};
     try (SparkHome home = new SparkHome(directory, series.build(), flags)) {
       SparkMasters masters = new SparkMasters(home, settings);
-      SparkProcess first = masters.settle();
+      Program first = masters.settle();
       if (series.thorough()) {
         first.send("time");
         System.out.println(series + ": persist " + first.await("probe time: "));
@@ -130,9 +131,9 @@ class SparkFailoverTest {
         Object[] arguments = {"-c", 3, "-m", "2g", "--webui-port", 0, masters.url()};
         home.start("worker", "worker.Worker", arguments);
       }
-      SparkProcess application = submit(home, masters, "client", series.workers());
+      Program application = submit(home, masters, "client", series.workers());
       if (series.thorough()) {
-        Deadline.after(SparkProcess.PATIENCE).await("a job ends", () -> jobs(jobFiles.get(0)) > 0);
+        Deadline.after(SparkMasters.PATIENCE).await("a job ends", () -> jobs(jobFiles.get(0)) > 0);
         submit(home, masters, "cluster", 1);
       }
       awaitMoreJobs();
@@ -148,7 +149,7 @@ class SparkFailoverTest {
     }
   }
 
-  private SparkProcess submit(SparkHome home, SparkMasters masters, String mode, int executors)
+  private Program submit(SparkHome home, SparkMasters masters, String mode, int executors)
       throws IOException {
     Path jobs = directory.resolve(mode + ".jobs");
     jobFiles.add(jobs);
@@ -185,29 +186,30 @@ class SparkFailoverTest {
   }
 
   private void failOver(SparkMasters masters, String signal) throws Exception {
-    SparkProcess old = masters.settle();
+    Program old = masters.settle();
     old.send("hold");
     old.await("probe holds");
     long begun = System.nanoTime();
-    old.signal(signal);
     if (signal.equals("KILL")) {
-      old.awaitExit();
+      old.kill();
+    } else {
+      old.pause();
     }
-    SparkProcess next = masters.awaitSuccessor(old);
+    Program next = masters.awaitSuccessor(old);
     note(signal + " until elected", begun);
     next.await("Recovery complete");
     note(signal + " until recovered", begun);
-    assertThat(SparkProcess.after(next.log(), "Trying to recover app")).hasSameSizeAs(jobFiles);
+    assertThat(next.after("Trying to recover app")).hasSameSizeAs(jobFiles);
     if (signal.equals("STOP")) {
       old.send("write");
-      old.signal("CONT");
+      old.resume();
       deposedWrites.add(old.await("probe write: "));
     }
     assertThat(old.awaitExit()).isEqualTo(signal.equals("STOP") ? 0 : 137);
     awaitMoreJobs();
   }
 
-  private void finish(Series series, SparkProcess application) throws IOException {
+  private void finish(Series series, Program application) throws IOException {
     List<String> launched;
     try (Stream<Path> logs = Files.walk(directory.resolve("work"), 3)) {
       launched = logs.filter(it -> it.endsWith("stderr")).map(Path::toString).toList();
@@ -218,9 +220,9 @@ class SparkFailoverTest {
     Files.createFile(directory.resolve("finish"));
     assertThat(application.awaitExit()).isZero();
     for (Path file : jobFiles) {
-      Deadline.after(SparkProcess.PATIENCE)
-          .await(file + " ends", () -> !SparkProcess.after(file, "finished").isEmpty());
-      assertThat(SparkProcess.after(file, "sum ")).containsOnly("10");
+      Deadline.after(SparkMasters.PATIENCE)
+          .await(file + " ends", () -> !new GrowingFile(file).after("finished").isEmpty());
+      assertThat(new GrowingFile(file).after("sum ")).containsOnly("10");
     }
   }
 
@@ -231,13 +233,13 @@ class SparkFailoverTest {
   }
 
   private static int jobs(Path file) {
-    return SparkProcess.after(file, "sum ").size();
+    return new GrowingFile(file).after("sum ").size();
   }
 
   private void awaitMoreJobs() {
     for (Path file : jobFiles) {
       int before = jobs(file);
-      Deadline.after(SparkProcess.PATIENCE).await(file + " grows", () -> jobs(file) > before);
+      Deadline.after(SparkMasters.PATIENCE).await(file + " grows", () -> jobs(file) > before);
     }
   }
 }

@@ -2,12 +2,14 @@ package io.registrar.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.process.Command;
+import io.registrar.fixture.process.Program;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.apache.spark.launcher.JavaModuleOptions;
@@ -23,7 +25,7 @@ final class SparkHome implements AutoCloseable {
   private final Path home;
   private final SparkBuild build;
   private final List<String> flags;
-  private final List<SparkProcess> started = new ArrayList<>();
+  private final List<Program> started = new ArrayList<>();
 
   /**
    * @param flags for the JVMs that {@link #start} starts
@@ -33,6 +35,7 @@ final class SparkHome implements AutoCloseable {
     this.build = build;
     this.flags = List.of(flags);
     Path jars = Files.createDirectories(home.resolve("jars"));
+    Files.createDirectories(home.resolve("tmp"));
     Files.createFile(home.resolve("RELEASE"));
     install(JAR);
     for (Path jar : build.jars()) {
@@ -67,49 +70,43 @@ final class SparkHome implements AutoCloseable {
   }
 
   /** Starts a master that reads these lines as its {@code spark-defaults.conf}. */
-  SparkProcess master(String name, int port, String settings) throws IOException {
+  Program master(String name, int port, String settings) {
     Path file = home.resolve(name + ".conf");
-    Files.writeString(file, "spark.master.rest.enabled false\n" + settings);
+    try {
+      Files.writeString(file, "spark.master.rest.enabled false\n" + settings);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     return start(
         name, "master.Master", "--port", port, "--webui-port", 0, "--properties-file", file);
   }
 
   /** Starts a class of {@code org.apache.spark.deploy}. */
-  SparkProcess start(String name, String main, Object... arguments) throws IOException {
+  Program start(String name, String main, Object... arguments) {
     String java = System.getProperty("java.home");
     List<String> command = new ArrayList<>(List.of(java + "/bin/java", "-Xmx256m"));
     command.addAll(List.of(SMALL.split(" ")));
     command.addAll(flags);
     command.addAll(List.of(JavaModuleOptions.defaultModuleOptionArray()));
-    command.add("-Djava.io.tmpdir=" + Files.createDirectories(home.resolve("tmp")));
+    command.add("-Djava.io.tmpdir=" + home.resolve("tmp"));
     command.addAll(List.of("-cp", "conf:jars/*", "org.apache.spark.deploy." + main));
     List.of(arguments).forEach(argument -> command.add(argument.toString()));
-    Path log = home.resolve(started.size() + "-" + name + ".log");
-    ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
-    builder
-        .environment()
-        .putAll(
-            Map.of(
-                "JAVA_HOME",
-                java,
-                "SPARK_HOME",
-                home.toString(),
-                "SPARK_SCALA_VERSION",
-                build.scala,
-                "SPARK_LOCAL_DIRS",
-                home.resolve("tmp").toString(),
-                "SPARK_LOCAL_IP",
-                "127.0.0.1",
-                "SPARK_LOCAL_HOSTNAME",
-                "127.0.0.1"));
-    Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    started.add(new SparkProcess(process, log));
+    List<String> environment =
+        List.of(
+            "env",
+            "JAVA_HOME=" + java,
+            "SPARK_HOME=" + home,
+            "SPARK_SCALA_VERSION=" + build.scala,
+            "SPARK_LOCAL_DIRS=" + home.resolve("tmp"),
+            "SPARK_LOCAL_IP=127.0.0.1",
+            "SPARK_LOCAL_HOSTNAME=127.0.0.1");
+    started.add(new Program(name, Command.of(command).by(environment).in(home)));
     return started.get(started.size() - 1);
   }
 
   @Override
   public void close() throws IOException {
-    started.forEach(SparkProcess::kill);
+    started.forEach(Program::close);
     try (Stream<Path> jars = Files.list(home.resolve("jars"))) {
       for (Path jar : jars.toList()) {
         Files.delete(jar); // JUnit would warn of each link

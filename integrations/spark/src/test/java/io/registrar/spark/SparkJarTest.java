@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.zookeeper.Quorum;
+import io.registrar.fixture.process.Program;
+import io.registrar.jdbc.MySqlServer;
+import io.registrar.zookeeper.Quorum;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -88,7 +91,7 @@ class SparkJarTest {
           spark.registrar.options.leveldb_engine java
           spark.deploy.recoveryTimeout 1
           """;
-      SparkProcess master = home.master("master", 0, MODE + settings);
+      Program master = home.master("master", 0, MODE + settings);
       assertThat(master.awaitExit()).isEqualTo(1);
       assertThat(master.await("the master stops: "))
           .contains("Spark's recovery has failed", "COMPLETING_RECOVERY");
@@ -99,7 +102,7 @@ class SparkJarTest {
   void misspeltSettingEndsTheMaster() throws IOException {
     try (SparkHome home = new SparkHome(directory, SparkBuild.NEWEST, SparkHome.UNVERIFIED)) {
       String settings = "spark.registrar.storage leveldb\nspark.registrar.admin.prot 0";
-      SparkProcess master = home.master("master", 0, MODE + settings);
+      Program master = home.master("master", 0, MODE + settings);
       assertThat(master.awaitExit()).isEqualTo(1);
       assertThat(master.await("the master stops: ")).contains("has no option prot");
     }
@@ -119,7 +122,7 @@ class SparkJarTest {
           spark.registrar.admin.port 0
           spark.registrar.admin.credentials logins
           """;
-      SparkProcess master = home.master("master", 0, MODE + settings);
+      Program master = home.master("master", 0, MODE + settings);
       String admin = master.await("the admin port is at ");
       master.await("New state: ALIVE");
       for (String path : List.of("/", "/status", "/metrics", "/openapi.json")) {
@@ -128,8 +131,7 @@ class SparkJarTest {
       assertThat(status(admin + "/snapshot?kind=spark", "rob")).isEqualTo(403);
       assertThat(status(admin + "/snapshot?kind=spark", "ann")).isEqualTo(200);
       assertThat(status(admin + "/logging", "ann")).as("without Logback").isEqualTo(501);
-      master.signal("TERM");
-      assertThat(master.awaitExit()).isEqualTo(143);
+      assertThat(master.terminate()).isEqualTo(143);
       assertThat(master.said("revoked")).isFalse();
     }
   }
@@ -152,11 +154,11 @@ class SparkJarTest {
     try (SparkHome home = new SparkHome(directory, build)) {
       String settings = "spark.registrar.storage leveldb\nspark.registrar.options.leveldb_engine ";
       for (String engine : List.of("native", "java")) {
-        SparkProcess master = home.master(engine, 0, MODE + settings + engine);
+        Program master = home.master(engine, 0, MODE + settings + engine);
         master.await("New state: ALIVE");
         master.kill();
       }
-      SparkProcess refused = home.master("refused", 0, MODE + "spark.registrar.storage zookeeper");
+      Program refused = home.master("refused", 0, MODE + "spark.registrar.storage zookeeper");
       assertThat(refused.awaitExit()).isEqualTo(1);
       assertThat(refused.await("the master stops: ")).contains("too old in this Spark");
     }
@@ -173,7 +175,7 @@ class SparkJarTest {
         .forEach(
             (key, value) -> settings.append("spark.registrar.options." + key + " " + value + "\n"));
     try (SparkHome home = new SparkHome(directory, build)) {
-      SparkProcess without = home.master("without", 0, settings.toString());
+      Program without = home.master("without", 0, settings.toString());
       assertThat(without.awaitExit()).isEqualTo(1);
       assertThat(without.await("the master stops: ")).contains("mariadb-java-client", "/jars");
       URL driver = Driver.class.getProtectionDomain().getCodeSource().getLocation();

@@ -1,114 +1,62 @@
 package io.registrar.example.fleet;
 
 import io.registrar.example.master.Main;
-import io.registrar.tck.fault.ChildJvm;
-import java.io.IOException;
+import io.registrar.fixture.process.Command;
+import io.registrar.fixture.process.Program;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A reference master in a process of its own, which listens. Used by one thread. */
-final class ChildMaster implements AutoCloseable {
-  private static final Duration LIFE = Duration.ofMinutes(25);
-  private static final String STANDS_BY = "reference-master stands by at ";
-  private static final String LEADS = "reference-master leads at ";
+/** A reference master in a process of its own. */
+public final class ChildMaster extends Program {
+  public static final String SMALL_HEAP = "-Xmx256m";
+  static final String STANDS_BY = "reference-master stands by at ";
+  static final String LEADS = "reference-master leads at ";
 
-  /** The master's own logging, not that of the tests on the class path. */
-  private static final String LOGGING = "-Dlogback.configurationFile=logback.xml";
+  private URI address;
 
-  private final String name;
-  private final ChildJvm process;
-  private final URI address;
-  private boolean led;
+  /** Starts a master, and does not wait. */
+  public ChildMaster(Command command) {
+    super("master", command);
+  }
 
-  /** Waits until the process says where it is, and ends it if it does not. */
-  private ChildMaster(String name, ChildJvm process, String words) throws InterruptedException {
-    this.name = name;
-    this.process = process;
-    try {
-      address = URI.create(process.await(words).substring(words.length()).split(" ")[0]);
-    } catch (InterruptedException | AssertionError e) {
-      process.close();
-      throw e;
-    }
-    led = words.equals(LEADS);
+  /** Today's master, with its own logging and not that of the tests on the class path. */
+  public static Command command(List<String> flags, String... jvmOptions) {
+    List<String> options = new ArrayList<>(List.of(jvmOptions));
+    options.add("-Dlogback.configurationFile=logback.xml");
+    return Command.java(Main.class, options, flags).patience(Duration.ofMinutes(25));
   }
 
   /** Starts a master on LevelDB and waits until it leads. */
-  static ChildMaster start(Path work, int port, String... more)
-      throws IOException, InterruptedException {
+  static ChildMaster start(Path work, int port, String... more) {
     List<String> flags = new ArrayList<>(List.of(more));
     flags.addAll(List.of("--registry=leveldb", "--work_dir=" + work, "--port=" + port));
-    return leading(launchBy(List.of(), flags));
+    return new ChildMaster(command(flags)).leading();
   }
 
-  static ChildMaster leading(ChildJvm process) throws InterruptedException {
-    return new ChildMaster("master", process, LEADS);
+  public ChildMaster leading() {
+    return listening(LEADS);
   }
 
-  static ChildMaster standingBy(String name, ChildJvm process) throws InterruptedException {
-    return new ChildMaster(name, process, STANDS_BY);
+  /** Waits until it says where it is, and ends it if it does not. */
+  ChildMaster listening(String words) {
+    try {
+      address = URI.create(await(words).split(" ", -1)[0]);
+      return this;
+    } catch (AssertionError e) {
+      close();
+      throw e;
+    }
   }
 
-  /** Starts a master with a small heap, and does not wait. */
-  static ChildJvm launch(List<String> flags) throws IOException {
-    return ChildJvm.start(Main.class, LIFE, List.of("-Xmx256m", LOGGING), flags);
-  }
-
-  /** Starts a master through another command, if one is given, and does not wait. */
-  static ChildJvm launchBy(List<String> launcher, List<String> flags) throws IOException {
-    return ChildJvm.startBy(launcher, Main.class, LIFE, List.of(LOGGING), flags);
-  }
-
-  /** Whether a master has said that it leads, since its output was last read. */
-  static boolean saidItLeads(ChildJvm process) {
-    return process.drain().stream().anyMatch(line -> line.startsWith(LEADS));
-  }
-
-  String name() {
-    return name;
-  }
-
-  ChildJvm process() {
-    return process;
-  }
-
-  URI address() {
+  /** Known once it was waited for. */
+  public URI address() {
     return address;
   }
 
-  /** Whether it has said that it leads, and goes on. */
-  boolean leads() {
-    return hasLed() && process.isAlive();
-  }
-
-  /** Whether it has ever said that it leads. */
   boolean hasLed() {
-    led |= saidItLeads(process);
-    return led;
-  }
-
-  /** SIGKILL; returns when the process is gone. */
-  void kill() {
-    process.kill();
-  }
-
-  /** SIGTERM; the exit status. */
-  int terminate() {
-    ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroy);
-    return process.awaitExit();
-  }
-
-  @Override
-  public String toString() {
-    String state = process.isAlive() ? "alive" : "ended with " + process.awaitExit();
-    return name + ", " + state + ":\n" + process.errorText() + "\n";
-  }
-
-  @Override
-  public void close() {
-    process.close();
+    return said(LEADS);
   }
 }

@@ -53,21 +53,22 @@ class ClusterMigrationTest {
     try (LogMasters old = new LogMasters(directory);
         MasterCluster next = new MasterCluster(server, url, directory)) {
       old.together(3);
-      old.cluster().awaitLeader();
-      List<ChildMaster> masters = old.cluster().members();
+      old.awaitLeader();
+      List<ChildMaster> masters = old.members();
       try (FleetProcess fleet =
-          FleetProcess.start(old.cluster().running(), AGENTS, directory.resolve("fleet.log"))) {
+          FleetProcess.start(old.running(), AGENTS, directory.resolve("fleet.log"))) {
         fleet.awaitAcknowledged(WORK);
         leave(old, target);
         for (ChildMaster master : masters) {
-          next.reserve(master.name(), master.address().getPort());
-          next.start(master.name());
+          int id = masters.indexOf(master) + 1;
+          next.reserve(id, master.address());
+          next.start(id);
         }
         fleet.awaitAcknowledged(WORK);
         assertThat(fleet.check().problems()).isEmpty();
       }
       for (int i = 0; i < masters.size(); i++) {
-        next.suspend(next.awaitLeader().name()); // each machine's turn comes
+        next.remove(next.awaitLeaderId()).terminate(); // each machine's turn comes
       }
     }
   }
@@ -89,16 +90,16 @@ class ClusterMigrationTest {
                 + "replace(convert_from(header, 'UTF8'), '\"ACTIVE\"', '\"IMPORTING\"'), 'UTF8')");
       }
       assertThat(target.head().orElseThrow().state()).isEqualTo(RegistryState.IMPORTING);
-      ChildMaster here = old.cluster().members().get(0);
-      old.cluster().retire(here.name());
+      int here = old.idOf(old.members().get(0));
+      old.remove(here).terminate();
       List<String> flags = new ArrayList<>(List.of("--registry=replicated_log"));
-      flags.addAll(List.of(old.flagsOf(Integer.parseInt(here.name().substring(1)), 3)));
-      flags.add("--work_dir=" + directory.resolve(here.name()));
+      flags.addAll(List.of(old.flagsOf(here, 3)));
+      flags.add("--work_dir=" + old.work(here));
       Path file = Files.write(directory.resolve("flags"), flags);
       CompletableFuture<LogMasters.Result> finish =
           CompletableFuture.supplyAsync(() -> target.migrateTo("--from=" + file));
       while (!finish.isDone()) {
-        old.cluster().restartEnded();
+        old.restartEnded();
         LockSupport.parkNanos(10_000_000);
       }
       assertThat(finish.get().status()).as(finish.get().text()).isZero();
@@ -111,18 +112,18 @@ class ClusterMigrationTest {
     Map<String, String> options = in(server.createDatabase()).options();
     try (LogMasters old = new LogMasters(directory)) {
       old.together(3);
-      ChildMaster leader = old.cluster().awaitLeader();
+      ChildMaster leader = old.awaitLeader();
       MigrationEndpoint target =
-          new MigrationEndpoint("jdbc", "registry", options, directory.resolve(leader.name()));
+          new MigrationEndpoint("jdbc", "registry", options, old.work(old.idOf(leader)));
       try (FleetProcess fleet =
-          FleetProcess.start(old.cluster().running(), AGENTS, directory.resolve("fleet.log"))) {
+          FleetProcess.start(old.running(), AGENTS, directory.resolve("fleet.log"))) {
         fleet.awaitAcknowledged(WORK);
 
         LogMasters.Result moved =
             target.migrateTo("--master=" + leader.address(), "--keep_leading");
 
         assertThat(moved.status()).as(moved.text()).isZero();
-        for (ChildMaster member : old.cluster().members()) {
+        for (ChildMaster member : old.members()) {
           if (member != leader) {
             assertToldTheFlags(member);
           }
@@ -142,7 +143,7 @@ class ClusterMigrationTest {
     List<MasterCluster> clusters =
         new ArrayList<>(List.of(new MasterCluster(from.flags(), directory)));
     try {
-      ChildMaster leader = clusters.get(0).start("a");
+      ChildMaster leader = clusters.get(0).start(1);
       try (FleetProcess fleet =
           FleetProcess.start(List.of(leader.address()), AGENTS, directory.resolve("fleet.log"))) {
         for (Map<String, String> options :
@@ -151,13 +152,13 @@ class ClusterMigrationTest {
           MigrationEndpoint to = new MigrationEndpoint("jdbc", "registry", options, from.work());
           LogMasters.Result moved = to.migrateTo("--master=" + leader.address());
           assertThat(moved.status()).as(moved.text()).isZero();
-          assertThat(leader.process().awaitExit()).isEqualTo(MOVED);
+          assertThat(leader.awaitExit()).isEqualTo(MOVED);
           assertThat(to.head().orElseThrow().digest())
               .isEqualTo(from.head().orElseThrow().digest());
           from = to;
           clusters.add(0, new MasterCluster(to.flags(), directory));
-          clusters.get(0).reserve("a", leader.address().getPort());
-          leader = clusters.get(0).start("a");
+          clusters.get(0).reserve(1, leader.address());
+          leader = clusters.get(0).start(1);
           fleet.awaitAcknowledged(WORK);
           assertThat(fleet.check().problems()).isEmpty();
         }
@@ -177,26 +178,21 @@ class ClusterMigrationTest {
 
   /** Afterwards all masters have ended, and have said what to start them with. */
   private static void leave(LogMasters old, MigrationEndpoint target) throws Exception {
-    ChildMaster leader = old.cluster().awaitLeader();
+    ChildMaster leader = old.awaitLeader();
     ChildMaster off =
-        old.cluster().members().stream()
-            .filter(member -> member != leader)
-            .findFirst()
-            .orElseThrow();
-    old.cluster().suspend(off.name());
-    LogMasters.Result moved = target.migrateTo("--master=" + old.cluster().awaitLeader().address());
+        old.members().stream().filter(member -> member != leader).findFirst().orElseThrow();
+    old.remove(old.idOf(off)).terminate();
+    LogMasters.Result moved = target.migrateTo("--master=" + old.awaitLeader().address());
     assertThat(moved.status()).as(moved.text()).isZero();
     assertThat(moved.text()).contains("start the masters with --registry=jdbc");
-    for (ChildMaster member : old.cluster().members()) {
+    for (ChildMaster member : old.members()) {
       // The last one has no majority any more, and could not ask where the registry is.
       assertToldTheFlags(member);
     }
   }
 
   private static void assertToldTheFlags(ChildMaster member) throws Exception {
-    assertThat(member.process().awaitExit()).as("%s", member).isEqualTo(MOVED);
-    assertThat(member.process().drain()).as("output to its end").isNotNull();
-    assertThat(member.process().errorText())
-        .contains("to --registry=jdbc", "start this master with");
+    assertThat(member.awaitExit()).as("%s", member).isEqualTo(MOVED);
+    assertThat(member.text()).contains("to --registry=jdbc", "start this master with");
   }
 }

@@ -46,7 +46,7 @@ class FailoverAtScaleTest {
 
     try (ChildMaster master =
         start("--agent_reregister_timeout=1secs", "--recovery_agent_removal_limit=10%")) {
-      assertThat(master.process().awaitExit()).as("too many are missing").isEqualTo(7);
+      assertThat(master.awaitExit()).as("too many are missing").isEqualTo(7);
     }
 
     Duration timeout = Duration.ofSeconds(45);

@@ -17,24 +17,26 @@ class FailoverTest {
   @Tag("slow")
   @Test
   void anotherLeadsWhenTheLeaderIsKilledOrPausedOrToldToStop() throws Exception {
-    try (MasterCluster cluster = MasterCluster.on(PostgresServer.shared(), directory)) {
-      ChildMaster first = cluster.start("a");
+    PostgresServer server = PostgresServer.shared();
+    try (MasterCluster cluster =
+        new MasterCluster(server, server.url(server.createDatabase()), directory)) {
+      ChildMaster first = cluster.start(1);
       cluster.awaitLeader();
-      cluster.start("b");
-      cluster.start("c");
+      cluster.start(2);
+      cluster.start(3);
       try (FleetProcess fleet =
           FleetProcess.start(cluster.addresses(), 200, directory.resolve("fleet.log"))) {
         fleet.awaitAcknowledged(300);
-        first.process().kill();
+        first.kill();
         ChildMaster second = cluster.awaitLeader(first);
         fleet.awaitAcknowledged(300);
         assertThat(fleet.check().problems()).isEmpty();
 
-        second.process().stop();
+        second.pause();
         ChildMaster third = cluster.awaitLeader(first, second);
         fleet.awaitAcknowledged(300);
-        second.process().resume();
-        assertThat(second.process().awaitExit()).as("it has lost the lead").isEqualTo(4);
+        second.resume();
+        assertThat(second.awaitExit()).as("it has lost the lead").isEqualTo(4);
         assertThat(fleet.check().problems()).isEmpty();
 
         cluster.restartEnded();

@@ -22,7 +22,6 @@ import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
-import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
@@ -177,7 +176,7 @@ class KilledMoveTest {
         .hasSizeGreaterThanOrEqualTo(AGENTS)
         .containsAll(acknowledged);
     outOfHabit(old);
-    ChildMaster.leading(master(target)).close();
+    master(target).leading().close();
     return hasLeft;
   }
 
@@ -189,7 +188,7 @@ class KilledMoveTest {
   private Set<String> moveAndKill(MigrationEndpoint old, MigrationEndpoint target)
       throws Exception {
     Set<String> acknowledged = new ConcurrentSkipListSet<>();
-    try (ChildMaster master = ChildMaster.leading(master(old))) {
+    try (ChildMaster master = master(old).leading()) {
       URI address = master.address();
       CompletableFuture<Void> agents =
           CompletableFuture.runAsync(() -> register(address, acknowledged));
@@ -226,14 +225,14 @@ class KilledMoveTest {
   }
 
   private void moveAgain(MigrationEndpoint old, MigrationEndpoint target) throws Exception {
-    try (ChildMaster master = ChildMaster.leading(master(old))) {
+    try (ChildMaster master = master(old).leading()) {
       URI address = master.address();
       long began = System.nanoTime();
       LogMasters.Result again = target.migrateTo("--master=" + address);
       // On a slow machine the first estimate would put every kill at the beginning of the move.
       millis = Math.max(millis, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
       assertThat(again.status()).as(again.text()).isZero();
-      assertThat(master.process().awaitExit()).isEqualTo(8);
+      assertThat(master.awaitExit()).isEqualTo(8);
     }
   }
 
@@ -255,10 +254,10 @@ class KilledMoveTest {
 
   /** A master that is started at the old place is told where the registry is. */
   private static void outOfHabit(MigrationEndpoint old) throws Exception {
-    try (ChildJvm master = master(old)) {
+    try (ChildMaster master = master(old)) {
       assertThat(master.awaitExit()).as("%s", old).isEqualTo(8);
-      assertThat(ChildMaster.saidItLeads(master)).as("it has led").isFalse();
-      assertThat(master.errorText())
+      assertThat(master.hasLed()).as("it has led").isFalse();
+      assertThat(master.text())
           .contains("MOVED (to --registry=", "start this master with those flags");
     }
   }
@@ -278,9 +277,9 @@ class KilledMoveTest {
     assertThat(text.toString()).contains(inBetween ? "MOVED" : "ACTIVE");
   }
 
-  private static ChildJvm master(MigrationEndpoint at) throws IOException {
+  private static ChildMaster master(MigrationEndpoint at) {
     List<String> arguments = new ArrayList<>(at.flags());
     arguments.addAll(List.of("--work_dir=" + at.work(), "--port=0", "--after_lost_lead=standby"));
-    return ChildMaster.launch(arguments);
+    return new ChildMaster(ChildMaster.command(arguments, ChildMaster.SMALL_HEAP));
   }
 }

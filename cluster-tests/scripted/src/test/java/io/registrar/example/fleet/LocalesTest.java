@@ -81,7 +81,8 @@ class LocalesTest {
     for (int i = 0; i < LANGUAGES.size(); i++) {
       List<String> launcher =
           List.of("env", "LC_ALL=" + LANGUAGES.get(i), "sh", "-c", FORGET, "sh");
-      try (ChildMaster master = ChildMaster.leading(ChildMaster.launchBy(launcher, flags))) {
+      try (ChildMaster master =
+          new ChildMaster(ChildMaster.command(flags).by(launcher)).leading()) {
         for (int earlier = 0; earlier < i; earlier++) {
           assertThat(ask(master, "GET", earlier))
               .as("written under %s, read under %s", LANGUAGES.get(earlier), LANGUAGES.get(i))

@@ -2,12 +2,8 @@ package io.registrar.example.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.tck.fault.ChildJvm;
-import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.FileDamage;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LogForeignMembersTest {
   private static final int CANNOT_START = 3;
   private static final int LOST_LEADERSHIP = 4;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** The number of a work directory that is no member's. */
+  private static final int STRAY = 9;
 
   @TempDir private Path directory;
   private LogMasters masters;
@@ -36,8 +34,8 @@ class LogForeignMembersTest {
     masters =
         new LogMasters(directory, "--log_election_timeout=2secs", "--log_heartbeat_interval=200ms");
     masters.together(3);
-    masters.cluster().awaitLeader();
-    fleet = FleetProcess.start(masters.cluster().addresses(), 100, directory.resolve("fleet.log"));
+    masters.awaitLeader();
+    fleet = FleetProcess.start(masters.addresses(), 100, directory.resolve("fleet.log"));
     fleet.awaitAcknowledged(200);
   }
 
@@ -49,9 +47,9 @@ class LogForeignMembersTest {
 
   @Test
   void aFourthMasterThatIsNoMemberOnlyLearns() throws Exception {
-    try (ChildJvm fourth = masters.launch("stray", masters.flagsOf(4, 4))) {
+    try (ChildMaster fourth = masters.launch(STRAY, masters.flagsOf(4, 4))) {
       awaitText(fourth, "it is not a member of this log and does not vote");
-      assertThat(fourth.errorText()).contains("'registrar member promote 4' to make it one");
+      assertThat(fourth.text()).contains("'registrar member promote 4' to make it one");
       assertThat(masters.voters()).containsExactly(1, 2, 3);
       allIsWell();
     }
@@ -60,9 +58,9 @@ class LogForeignMembersTest {
   @Test
   void memberOfAnotherLogIsIgnored() throws Exception {
     foundElsewhere(4);
-    try (ChildJvm foreign = masters.launch("stray", masters.flagsOf(4, 4))) {
-      ChildMaster leader = masters.cluster().awaitLeader();
-      awaitText(leader.process(), "member 4 belongs to another log and is ignored");
+    try (ChildMaster foreign = masters.launch(STRAY, masters.flagsOf(4, 4))) {
+      ChildMaster leader = masters.awaitLeader();
+      awaitText(leader, "member 4 belongs to another log and is ignored");
       assertThat(masters.voters()).containsExactly(1, 2, 3);
       allIsWell();
       assertThat(foreign.isAlive()).isTrue();
@@ -72,7 +70,7 @@ class LogForeignMembersTest {
   @Test
   void memberOfAnotherLogAtAMembersAddressStops() throws Exception {
     foundElsewhere(2);
-    ChildMaster second = masters.cluster().suspend(LogMasters.name(2));
+    masters.remove(2).terminate();
     String why = "it has created its own log, but is a member of another";
     int status = exitOf(masters.flagsOf(2, 3));
     if (!lastWords.contains(why)) {
@@ -82,15 +80,15 @@ class LogForeignMembersTest {
     }
     assertThat(status).isEqualTo(CANNOT_START);
     assertThat(lastWords).contains(why);
-    masters.cluster().restart(second);
+    masters.restart(2);
     allIsWell();
   }
 
   @Test
   void ofTwoOnCopiesOfOneDirectoryTheLaterIsRefused() throws Exception {
-    ChildMaster third = masters.cluster().suspend(LogMasters.name(3));
-    FileDamage.copyTree(masters.work(3), directory.resolve("stray"));
-    masters.cluster().restart(third);
+    masters.remove(3).terminate();
+    FileDamage.copyTree(masters.work(3), masters.work(STRAY));
+    masters.restart(3);
     fleet.awaitAcknowledged(200);
     assertThat(exitOf(flagsAt(3, 5))).isEqualTo(CANNOT_START);
     assertThat(lastWords)
@@ -102,20 +100,13 @@ class LogForeignMembersTest {
 
   @Test
   void anEmptyDirectoryUnderALiveMembersIdIsRefused() throws Exception {
-    String leader = masters.cluster().awaitLeader().name();
-    int id = leader.equals(LogMasters.name(2)) ? 3 : 2;
-    refusesAnEmptyDirectoryUnder(id);
+    refusesAnEmptyDirectoryUnder(masters.awaitLeaderId() == 2 ? 3 : 2);
   }
 
   /** Nobody hears what is said under its own number: the others answer for the one that leads. */
   @Test
   void anEmptyDirectoryUnderTheLeadersIdIsRefused() throws Exception {
-    String leader = masters.cluster().awaitLeader().name();
-    for (int id = 1; id <= 3; id++) {
-      if (leader.equals(LogMasters.name(id))) {
-        refusesAnEmptyDirectoryUnder(id);
-      }
-    }
+    refusesAnEmptyDirectoryUnder(masters.awaitLeaderId());
   }
 
   private void refusesAnEmptyDirectoryUnder(int id) throws Exception {
@@ -127,11 +118,9 @@ class LogForeignMembersTest {
 
   /** A log of its own, begun in the stray's directory before it comes near the others. */
   private void foundElsewhere(int id) throws Exception {
-    try (ChildJvm alone =
-        masters.launch("stray", "--log_replica_id=" + id, "--log_listen=" + masters.address(5))) {
-      alone.await("reference-master leads at ");
-      ProcessHandle.of(alone.pid()).ifPresent(ProcessHandle::destroy);
-      assertThat(alone.awaitExit()).isZero();
+    try (ChildMaster alone =
+        masters.launch(STRAY, "--log_replica_id=" + id, "--log_listen=" + masters.address(5))) {
+      assertThat(alone.leading().terminate()).isZero();
     }
   }
 
@@ -145,36 +134,27 @@ class LogForeignMembersTest {
   private String lastWords = "";
 
   private int exitOf(String[] flags) throws Exception {
-    try (ChildJvm stray = masters.launch("stray", flags)) {
-      Deadline patience = Deadline.after(PATIENCE);
-      Deadline.after(PATIENCE.multipliedBy(2))
-          .await("patience ends", () -> !othersGoOn(stray) || patience.hasPassed());
-      lastWords = stray.errorText();
-      assertThat(stray.isAlive()).as("it has not ended; it says %s", lastWords).isFalse();
+    try (ChildMaster stray = masters.launch(STRAY, flags)) {
+      masters.await("this ends: " + stray, () -> !othersGoOn(stray));
+      lastWords = stray.text();
       return stray.awaitExit();
     }
   }
 
-  private void awaitText(ChildJvm process, String text) {
-    Deadline.after(PATIENCE)
-        .await(
-            "it says '" + text + "'; it says " + process.errorText(),
-            () -> process.errorText().contains(text) || !othersGoOn(process));
-    assertThat(process.errorText()).contains(text);
+  private void awaitText(ChildMaster process, String text) {
+    masters.await(
+        "'" + text + "' is in " + process, () -> process.said(text) || !othersGoOn(process));
+    assertThat(process.text()).contains(text);
   }
 
   /** Starts the members again that a busy machine has made lose the lead. */
-  private boolean othersGoOn(ChildJvm stray) {
-    try {
-      masters.cluster().restartEnded();
-      return stray.isAlive();
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException("the members cannot be started again", e);
-    }
+  private boolean othersGoOn(ChildMaster stray) {
+    masters.restartEnded();
+    return stray.isAlive();
   }
 
   private void allIsWell() throws Exception {
-    masters.cluster().restartEnded();
+    masters.restartEnded();
     fleet.awaitAcknowledged(200);
     assertThat(fleet.check().problems()).isEmpty();
   }

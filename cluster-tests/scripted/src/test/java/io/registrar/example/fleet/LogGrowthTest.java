@@ -25,10 +25,9 @@ class LogGrowthTest {
   void oneBecomesFiveAndThree() throws Exception {
     try (LogMasters masters = new LogMasters(directory)) {
       masters.first();
-      masters.cluster().awaitLeader();
+      masters.awaitLeader();
       try (FleetProcess fleet =
-          FleetProcess.start(
-              masters.cluster().addresses(), AGENTS, directory.resolve("fleet.log"))) {
+          FleetProcess.start(masters.addresses(), AGENTS, directory.resolve("fleet.log"))) {
         masters.join(2);
         masters.join(3);
         masters.change("promote", 2);
@@ -40,7 +39,7 @@ class LogGrowthTest {
         assertThat(fleet.check().problems()).isEmpty();
         for (int id : List.of(2, 4)) {
           masters.change("remove", id);
-          masters.retire(id);
+          masters.remove(id).terminate();
           masters.awaitWork(fleet, 500);
           assertThat(fleet.check().problems()).isEmpty();
         }

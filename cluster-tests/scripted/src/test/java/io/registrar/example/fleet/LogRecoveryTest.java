@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.cli.log.LogVerb;
-import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.FileDamage;
 import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,8 +25,6 @@ import picocli.CommandLine;
 @Tag("full")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LogRecoveryTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
-
   @TempDir private Path directory;
 
   @Test
@@ -79,24 +75,24 @@ class LogRecoveryTest {
   private void firstMemberLoses(Loss loss, Recovers recovers) throws Exception {
     try (LogMasters masters = slow()) {
       masters.first();
-      masters.cluster().awaitLeader();
+      masters.awaitLeader();
       try (FleetProcess fleet =
-          FleetProcess.start(masters.cluster().addresses(), 100, directory.resolve("fleet.log"))) {
+          FleetProcess.start(masters.addresses(), 100, directory.resolve("fleet.log"))) {
         masters.grow(2);
         masters.grow(3);
         masters.awaitWork(fleet, 200);
-        ChildMaster first = masters.cluster().suspend(LogMasters.name(1));
+        masters.remove(1).terminate();
         loss.happen(masters);
         masters.awaitWork(fleet, 200);
-        ChildMaster again = masters.cluster().restart(first);
+        ChildMaster again = masters.restart(1);
         if (recovers == Recovers.YES) {
           awaitVote(masters, again);
         } else {
-          assertThat(again.process().awaitExit()).isEqualTo(3);
-          assertThat(again.process().errorText())
+          assertThat(again.awaitExit()).isEqualTo(3);
+          assertThat(again.text())
               .contains("it has created its own log, but is a member of another");
           assertThat(again.hasLed()).isFalse();
-          masters.cluster().kill(LogMasters.name(1));
+          masters.remove(1).kill();
         }
         masters.awaitWork(fleet, 200);
         assertThat(fleet.check().problems()).isEmpty();
@@ -111,14 +107,14 @@ class LogRecoveryTest {
   void survivorContinuesAloneAfterPermanentQuorumLoss() throws Exception {
     try (LogMasters masters = slow()) {
       masters.together(3);
-      masters.cluster().awaitLeader();
+      masters.awaitLeader();
       try (FleetProcess fleet =
-          FleetProcess.start(masters.cluster().addresses(), 300, directory.resolve("fleet.log"))) {
+          FleetProcess.start(masters.addresses(), 300, directory.resolve("fleet.log"))) {
         masters.awaitWork(fleet, 1_000);
         long furthest = -1;
         int left = 0;
         for (int id = 1; id <= 3; id++) {
-          masters.cluster().kill(LogMasters.name(id));
+          masters.remove(id).kill();
         }
         for (int id = 1; id <= 3; id++) {
           long version = version(log("--dry_run", masters.log(id)));
@@ -126,12 +122,7 @@ class LogRecoveryTest {
           furthest = Math.max(furthest, version);
         }
         log("--the_others_are_lost_for_good", masters.log(left));
-        masters
-            .cluster()
-            .start(
-                LogMasters.name(left),
-                "--log_replica_id=" + left,
-                "--log_listen=" + masters.address(left));
+        masters.start(left, "--log_replica_id=" + left, "--log_listen=" + masters.address(left));
         masters.awaitWork(fleet, 500);
         assertThat(fleet.check().problems()).isEmpty();
         assertThat(masters.voters()).containsExactly(left);
@@ -168,52 +159,49 @@ class LogRecoveryTest {
   private void loseAndRecover(Fault... faults) throws Exception {
     try (LogMasters masters = slow()) {
       masters.together(3);
-      masters.cluster().awaitLeader();
+      masters.awaitLeader();
       try (FleetProcess fleet =
-          FleetProcess.start(masters.cluster().addresses(), 300, directory.resolve("fleet.log"))) {
+          FleetProcess.start(masters.addresses(), 300, directory.resolve("fleet.log"))) {
         masters.awaitWork(fleet, 1_000);
         int victim = follower(masters, 0);
         for (Fault fault : faults) {
-          ChildMaster member = masters.cluster().suspend(LogMasters.name(victim));
+          masters.remove(victim).terminate();
           masters.awaitWork(fleet, 500);
           fault.inject(masters, victim);
-          ChildMaster again = masters.cluster().restart(member);
+          ChildMaster again = masters.restart(victim);
           awaitVote(masters, again);
           masters.awaitWork(fleet, 500);
         }
         assertThat(fleet.check().problems()).isEmpty();
-        masters.cluster().restartEnded();
-        ChildMaster other = masters.cluster().suspend(LogMasters.name(follower(masters, victim)));
+        masters.restartEnded();
+        int other = follower(masters, victim);
+        masters.remove(other).terminate();
         masters.awaitWork(fleet, 500);
         assertThat(fleet.check().problems()).isEmpty();
-        masters.cluster().restart(other);
+        masters.restart(other);
       }
     }
   }
 
   /** A member that does not lead, and is not that one. */
   private static int follower(LogMasters masters, int not) {
-    String leader = masters.cluster().awaitLeader().name();
+    int leader = masters.awaitLeaderId();
     return List.of(1, 2, 3).stream()
-        .filter(id -> id != not && !LogMasters.name(id).equals(leader))
+        .filter(id -> id != not && id != leader)
         .findFirst()
         .orElseThrow();
   }
 
   private void awaitVote(LogMasters masters, ChildMaster member) {
-    Deadline.after(PATIENCE).await("it votes again; " + member, () -> votes(masters, member));
+    masters.await(
+        "it votes again",
+        () -> {
+          masters.restartEnded();
+          return hasRecovered(member);
+        });
   }
 
-  private boolean votes(LogMasters masters, ChildMaster member) {
-    try {
-      masters.cluster().restartEnded();
-      return hasRecovered(member);
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException("the members cannot be started again", e);
-    }
-  }
-
-  private static boolean hasRecovered(ChildMaster member) throws InterruptedException {
+  private static boolean hasRecovered(ChildMaster member) {
     try {
       String figures =
           Requests.send("GET", member.address().resolve("/metrics/snapshot"), "").body();
@@ -221,6 +209,8 @@ class LogRecoveryTest {
           == 1;
     } catch (IOException notListening) {
       return false;
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
     }
   }
 

@@ -30,7 +30,7 @@ class MySqlServerDeathTest {
         fleet.awaitAcknowledged(1000);
         assertThat(fleet.check().problems()).isEmpty();
         primary.resume(); // writable, and first in the URL
-        cluster.suspend(cluster.awaitLeader().name());
+        cluster.remove(cluster.awaitLeaderId()).terminate();
         fleet.awaitAcknowledged(1000);
         assertThat(fleet.check().problems()).isEmpty();
       }
@@ -38,9 +38,9 @@ class MySqlServerDeathTest {
   }
 
   private FleetProcess start(MasterCluster cluster) throws Exception {
-    cluster.start("a");
+    cluster.start(1);
     cluster.awaitLeader();
-    cluster.start("b");
+    cluster.start(2);
     return FleetProcess.start(cluster.addresses(), 300, directory.resolve("fleet.log"));
   }
 }

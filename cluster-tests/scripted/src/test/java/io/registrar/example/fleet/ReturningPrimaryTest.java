@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.jdbc.PostgresServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class ReturningPrimaryTest {
   private static final int ROUNDS = 10;
-  private static final List<String> MASTERS = List.of("a", "b");
+  private static final List<Integer> MASTERS = List.of(1, 2);
   private static final long MINUTE = 60_000;
 
   @TempDir private Path directory;
@@ -33,8 +34,8 @@ class ReturningPrimaryTest {
       second.stop();
       makePair(first, second);
       try (MasterCluster cluster = cluster(first, second, database)) {
-        for (String name : MASTERS) {
-          cluster.start(name);
+        for (int id : MASTERS) {
+          cluster.start(id);
         }
         cluster.awaitLeader();
         try (FleetProcess fleet =
@@ -72,20 +73,17 @@ class ReturningPrimaryTest {
       promoted.stop();
       makePair(old, promoted);
       try (MasterCluster cluster = cluster(old, promoted, database)) {
-        cluster.start("a");
+        cluster.start(1);
         cluster.awaitLeader();
         old.suspend();
         promoted.promote();
-        cluster.restart(cluster.members().get(0));
+        cluster.restart(1);
         ChildMaster master = cluster.awaitLeader();
-        master.process().kill();
+        master.kill();
         promoted.stop();
         old.wake();
-        ChildMaster waiting = cluster.restart(master);
-        Deadline.after(Duration.ofMinutes(2))
-            .await(
-                "it says what it waits for",
-                () -> waiting.process().errorText().contains("--jdbc_accept_system="));
+        ChildMaster waiting = cluster.restart(1);
+        cluster.await("it says what it waits for", () -> waiting.said("--jdbc_accept_system="));
         assertThat(waiting.hasLed()).isFalse();
         promoted.resume();
         assertThat(cluster.awaitLeader()).isSameAs(waiting);
@@ -123,21 +121,15 @@ class ReturningPrimaryTest {
    */
   private static long startAnew(MasterCluster cluster, FleetProcess fleet) throws Exception {
     List<ChildMaster> members = cluster.members();
-    members.forEach(member -> member.process().kill());
+    members.forEach(member -> member.kill());
     assertThat(members)
         .noneMatch(
-            member ->
-                member
-                    .process()
-                    .errorText()
-                    .matches("(?s).*(damaged|set back|has been rolled back).*"));
+            member -> member.text().matches("(?s).*(damaged|set back|has been rolled back).*"));
     long began = System.nanoTime();
-    cluster.restart(members.get(0));
+    cluster.restart(1);
     cluster.awaitLeader();
-    long waited = MasterCluster.millisSince(began);
-    for (ChildMaster other : members.subList(1, members.size())) {
-      cluster.restart(other);
-    }
+    long waited = Duration.ofNanos(System.nanoTime() - began).toMillis();
+    cluster.restart(2);
     fleet.awaitAcknowledged(100);
     assertThat(fleet.check().problems()).isEmpty();
     return waited;

@@ -41,7 +41,7 @@ class SecurityRolloutTest {
     Path journal = directory.resolve("fleet.log");
     try (LogMasters masters = new LogMasters(directory, "--log_election_timeout=5secs")) {
       masters.together(MASTERS);
-      List<URI> plain = masters.cluster().running();
+      List<URI> plain = masters.running();
       try (FleetProcess fleet = FleetProcess.start(plain, AGENTS, journal)) {
         masters.awaitWork(fleet, AGENTS);
         restartEach(masters, "--credentials=" + credentials, "--tls_support_downgrade=true");
@@ -69,9 +69,9 @@ class SecurityRolloutTest {
             "--authenticate_http_readwrite=true");
         masters.awaitWork(fleet, 100);
 
-        ChildMaster leader = masters.cluster().awaitLeader();
+        ChildMaster leader = masters.awaitLeader();
         letIn(credentials, "next-secrets");
-        leader.process().kill();
+        leader.kill();
         masters.awaitWork(fleet, 100);
         assertThat(fleet.check().problems()).isEmpty();
       }
@@ -80,29 +80,23 @@ class SecurityRolloutTest {
 
   /** Each master with TLS and these flags, standbys first. */
   private void restartEach(LogMasters masters, String... flags) throws Exception {
-    String leader = masters.cluster().awaitLeader().name();
+    int leader = masters.awaitLeaderId();
     List<Integer> ids = new ArrayList<>(List.of(1, 2, 3));
-    ids.sort((a, b) -> Boolean.compare(name(a).equals(leader), name(b).equals(leader)));
+    ids.sort((a, b) -> Boolean.compare(a == leader, b == leader));
     for (int id : ids) {
-      masters.cluster().suspend(name(id));
-      masters
-          .cluster()
-          .start(
-              name(id),
-              Stream.of(
-                      Arrays.stream(masters.flagsOf(id, MASTERS)),
-                      Arrays.stream(flags),
-                      Stream.of(
-                          "--tls_cert=" + directory.resolve("master-" + id + ".pem"),
-                          "--tls_key=" + directory.resolve("master-" + id + ".key")))
-                  .flatMap(each -> each)
-                  .toArray(String[]::new));
-      masters.cluster().awaitLeader();
+      masters.remove(id).terminate();
+      masters.start(
+          id,
+          Stream.of(
+                  Arrays.stream(masters.flagsOf(id, MASTERS)),
+                  Arrays.stream(flags),
+                  Stream.of(
+                      "--tls_cert=" + directory.resolve("master-" + id + ".pem"),
+                      "--tls_key=" + directory.resolve("master-" + id + ".key")))
+              .flatMap(each -> each)
+              .toArray(String[]::new));
+      masters.awaitLeader();
     }
-  }
-
-  private static String name(int id) {
-    return LogMasters.name(id);
   }
 
   /** Lets a reader and every agent log in by new secrets, beside those that they have. */

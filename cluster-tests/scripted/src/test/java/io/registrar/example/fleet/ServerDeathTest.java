@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.login.MasterAccess;
-import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.nio.file.Path;
@@ -40,15 +39,13 @@ class ServerDeathTest {
     server.stop();
     try (PostgresServer promoted = promote(server.copy());
         MasterCluster cluster = cluster(promoted)) {
-      ChildMaster master = cluster.start("a");
+      ChildMaster master = cluster.start(1);
       cluster.awaitLeader();
       assertThat(agents(cluster)).isEqualTo(30);
       JsonNode metrics = get(cluster.addresses().get(0) + "/metrics/snapshot");
       assertThat(metrics.get("registrar/storage/timeline").asInt()).isEqualTo(2);
       assertThat(metrics.get("registrar/storage/timeline_changes").asInt()).isEqualTo(1);
-      assertThat(master.process().errorText())
-          .contains("timeline 2")
-          .contains("did not replicate may be lost");
+      assertThat(master.text()).contains("timeline 2").contains("did not replicate may be lost");
       assertThat(master.terminate()).isZero();
     }
   }
@@ -63,14 +60,14 @@ class ServerDeathTest {
     server.stop();
     try (PostgresServer promoted = promote(early);
         MasterCluster cluster = cluster(promoted)) {
-      ChildJvm master = cluster.launch("a");
+      ChildMaster master = cluster.launch(1);
       assertThat(master.awaitExit()).isEqualTo(3);
-      assertThat(master.errorText()).contains("has been rolled back").contains("registry.witness");
+      assertThat(master.text()).contains("has been rolled back").contains("registry.witness");
       master.close();
     }
     server.resume();
     try (MasterCluster cluster = cluster(server)) {
-      cluster.start("a");
+      cluster.start(1);
       cluster.awaitLeader();
       assertThat(agents(cluster)).isEqualTo(30);
     }
@@ -79,7 +76,7 @@ class ServerDeathTest {
   /** Has a master admit agents, one commit each, and stop in order, so that its witness is new. */
   private void register(int from, int to) throws Exception {
     try (MasterCluster cluster = cluster(server)) {
-      ChildMaster master = cluster.start("a");
+      ChildMaster master = cluster.start(1);
       cluster.awaitLeader();
       Population population = new Population(1);
       URI address = cluster.addresses().get(0);

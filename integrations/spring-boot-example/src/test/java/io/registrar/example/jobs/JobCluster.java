@@ -1,10 +1,11 @@
 package io.registrar.example.jobs;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.registrar.tck.fault.internal.FreePorts;
+import io.registrar.fixture.process.Cluster;
+import io.registrar.fixture.process.Command;
+import io.registrar.fixture.process.Ports;
+import io.registrar.fixture.process.Program;
 import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.net.URI;
@@ -12,34 +13,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.awaitility.Awaitility;
 
 /** Three processes of the service. {@link #start} puts them behind the example's own HAProxy. */
-final class JobCluster implements AutoCloseable {
+final class JobCluster extends Cluster<Program> {
   static final Duration PATIENCE = Duration.ofMinutes(3);
   static final List<Integer> INSTANCES = List.of(1, 2, 3);
   static final List<String> TODAY =
       List.of("-cp", System.getProperty("java.class.path"), JobService.class.getName());
 
-  final URI balancer = URI.create("http://127.0.0.1:" + FreePorts.next());
-  private final Map<Integer, Integer> ports = new HashMap<>();
-  private final Map<Integer, Process> processes = new HashMap<>();
+  private static final int BALANCER = 0;
+  private static final int NOT_FOUND = 127;
+
+  private final Ports ports = new Ports();
+  final URI balancer = ports.url(BALANCER);
   private final Path home;
   private final List<String> storage;
 
   JobCluster(Path home, List<String> storage) {
+    super(PATIENCE, Duration.ofMillis(100));
     this.home = home;
     this.storage = storage;
-    INSTANCES.forEach(instance -> ports.put(instance, FreePorts.next()));
-  }
-
-  static String logMembers() {
-    return String.join(
-        ",", INSTANCES.stream().map(id -> id + "@127.0.0.1:" + FreePorts.next()).toList());
   }
 
   void start() throws IOException {
@@ -48,30 +44,23 @@ final class JobCluster implements AutoCloseable {
             .replaceAll(":808(\\d)", ":PORT$1")
             .replace("PORT0", Integer.toString(balancer.getPort()));
     for (int instance : INSTANCES) {
-      config = config.replace("PORT" + instance, ports.get(instance).toString());
+      config = config.replace("PORT" + instance, Integer.toString(ports.of(instance)));
     }
     Path file = Files.writeString(home.resolve("haproxy.cfg"), config);
-    try {
-      run(0, List.of("haproxy", "-db", "-f", file.toString()));
-    } catch (IOException e) {
-      abort("needs haproxy on the PATH: " + e.getMessage());
+    try (Program version = new Program("haproxy", Command.of(List.of("haproxy", "-v")))) {
+      assumeTrue(version.awaitExit() != NOT_FOUND, "needs haproxy on the PATH");
     }
-    for (int instance : INSTANCES) {
-      launch(instance);
-    }
+    run(BALANCER, List.of("haproxy", "-db", "-f", file.toString()));
+    INSTANCES.forEach(instance -> launch(instance, TODAY));
     awaitReady();
-    await()
+    Awaitility.await()
         .atMost(PATIENCE)
         .ignoreExceptions()
         .until(() -> Requests.status("GET", balancer.resolve("/jobs")) == 200);
   }
 
-  void launch(int instance) throws IOException {
-    launch(instance, TODAY);
-  }
-
   /** Starts another program as this instance: the JVM's arguments, with any of its own. */
-  void launch(int instance, List<String> program) throws IOException {
+  void launch(int instance, List<String> program) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -83,44 +72,29 @@ final class JobCluster implements AutoCloseable {
     command.addAll(
         List.of(
             "--instance=" + instance,
-            "--server.port=" + ports.get(instance),
+            "--server.port=" + ports.of(instance),
             "--management.endpoint.health.show-details=always"));
     command.addAll(storage);
     run(instance, command);
   }
 
-  private void run(int number, List<String> command) throws IOException {
-    var output = ProcessBuilder.Redirect.appendTo(log(number).toFile());
-    processes.put(
-        number,
-        new ProcessBuilder(command)
-            .directory(home.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output)
-            .start());
+  private void run(int number, List<String> command) {
+    start(number, () -> new Program("jobs" + number, Command.of(command).in(home)));
   }
 
   URI address(int instance) {
-    return URI.create("http://127.0.0.1:" + ports.get(instance));
-  }
-
-  Path log(int instance) {
-    return home.resolve(instance + ".log");
+    return ports.url(instance);
   }
 
   void awaitReady() {
-    await()
-        .atMost(PATIENCE)
-        .until(() -> INSTANCES.stream().allMatch(it -> readiness(it).startsWith("200")));
+    await(
+        "all are ready", () -> INSTANCES.stream().allMatch(it -> readiness(it).startsWith("200")));
   }
 
   int awaitLeaderAmong(List<Integer> instances) {
-    return await()
-        .atMost(PATIENCE)
-        .until(
-            () -> instances.stream().filter(it -> readiness(it).contains("LEADING")).findAny(),
-            Optional::isPresent)
-        .orElseThrow();
+    return awaitOne(
+        "one of " + instances + " leads",
+        it -> instances.contains(it) && readiness(it).contains("LEADING"));
   }
 
   private String readiness(int instance) {
@@ -132,24 +106,9 @@ final class JobCluster implements AutoCloseable {
         .join();
   }
 
-  void signal(int instance, String signal) throws Exception {
-    String kill = "kill -" + signal + " " + processes.get(instance).pid();
-    assertThat(new ProcessBuilder("sh", "-c", kill).start().waitFor()).isZero();
-  }
-
-  void stop(int instance, String signal) throws Exception {
-    signal(instance, signal);
-    assertThat(processes.get(instance).waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
-  }
-
-  void restart(int instance, String signal) throws Exception {
-    stop(instance, signal);
-    launch(instance);
+  void replace(int instance, Consumer<Program> end) {
+    end.accept(member(instance));
+    restart(instance);
     awaitReady();
-  }
-
-  @Override
-  public void close() {
-    processes.values().forEach(process -> process.destroyForcibly().onExit().join());
   }
 }

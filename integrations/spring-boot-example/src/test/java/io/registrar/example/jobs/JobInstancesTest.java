@@ -3,6 +3,7 @@ package io.registrar.example.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.process.Ports;
 import io.registrar.leader.LeaderElector;
 import io.registrar.tck.fault.internal.FreePorts;
 import io.registrar.tck.fault.internal.Requests;
@@ -24,7 +25,7 @@ class JobInstancesTest {
 
   @Test
   void aStandbyTakesWritesButKeepsActuatorsRequests(@TempDir Path work) throws Exception {
-    String members = JobCluster.logMembers();
+    String members = new Ports().members(3);
     int admin = FreePorts.next();
     try {
       instances.add(start(1, work, members, "--registrar.admin.port=" + admin));

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.example.notes.ShortNotes;
 import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.process.Ports;
+import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.internal.ReleaseCheckout;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +73,7 @@ class JobUpgradeTest {
     trial(
         List.of(LOCKS), // the log has a second clock, and notices a crash by itself
         "--spring.profiles.active=log",
-        "--registrar.options.log-members=" + JobCluster.logMembers(),
+        "--registrar.options.log-members=" + new Ports().members(3),
         "--registrar.options.log-election-timeout=4secs");
   }
 
@@ -141,7 +143,7 @@ class JobUpgradeTest {
       int leader = cluster.awaitLeaderAmong(INSTANCES);
       Integer next = waiting.stream().filter(it -> it != leader).findFirst().orElse(leader);
       waiting.remove(next);
-      cluster.stop(next, "TERM");
+      cluster.member(next).terminate();
       launch(next, release);
       cluster.awaitReady();
       askEveryInstance();
@@ -174,7 +176,7 @@ class JobUpgradeTest {
     return kinds;
   }
 
-  private void launch(int instance, String release) throws IOException {
+  private void launch(int instance, String release) {
     List<String> program = new ArrayList<>();
     if (release.equals(OLD)) {
       program.add("-Dloader.path=" + Path.of("target/test-classes").toAbsolutePath());

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.process.Ports;
+import io.registrar.fixture.process.Program;
+import io.registrar.jdbc.MySqlServer;
 import io.registrar.tck.fault.internal.Requests;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ class JobsBehindBalancerTest {
     trial(
         List.of(
             "--spring.profiles.active=log",
-            "--registrar.options.log-members=" + JobCluster.logMembers()));
+            "--registrar.options.log-members=" + new Ports().members(3)));
   }
 
   @Test
@@ -54,19 +54,22 @@ class JobsBehindBalancerTest {
       try (JobClients clients = new JobClients(cluster.balancer)) {
         clients.awaitProgress();
         for (int instance : JobCluster.INSTANCES) { // whoever leads is among them
-          cluster.restart(instance, "TERM");
+          cluster.replace(instance, Program::terminate);
           clients.awaitProgress();
         }
-        assertThat(clients.errors).as("errors in the rolling restart; see %s", home).isEmpty();
+        assertThat(clients.errors)
+            .as("errors in the rolling restart; see target/processes")
+            .isEmpty();
         assertThat(logged(cluster))
             .filteredOn(line -> line.startsWith("\tat "))
-            .as("stack traces; see %s", home)
+            .as("stack traces; see target/processes")
             .isEmpty();
 
         int leader = cluster.awaitLeaderAmong(JobCluster.INSTANCES);
-        cluster.restart(leader, "KILL");
+        cluster.replace(leader, Program::kill);
         clients.awaitProgress();
-        cluster.restart(others(cluster.awaitLeaderAmong(JobCluster.INSTANCES)).get(0), "KILL");
+        cluster.replace(
+            others(cluster.awaitLeaderAmong(JobCluster.INSTANCES)).get(0), Program::kill);
         clients.awaitProgress();
         pauseTheLeader(cluster, clients, LONG_PAUSE);
         pauseTheLeader(cluster, clients, Duration.ZERO);
@@ -87,25 +90,24 @@ class JobsBehindBalancerTest {
     }
   }
 
-  private static List<String> logged(JobCluster cluster) throws IOException {
-    List<String> lines = new ArrayList<>();
-    for (int instance : JobCluster.INSTANCES) {
-      lines.addAll(Files.readAllLines(cluster.log(instance)));
-    }
-    return lines;
+  private static List<String> logged(JobCluster cluster) {
+    return JobCluster.INSTANCES.stream()
+        .flatMap(instance -> cluster.history(instance).stream())
+        .flatMap(program -> program.text().lines())
+        .toList();
   }
 
   /** Until another leads, and for at least the given time. */
   private static void pauseTheLeader(JobCluster cluster, JobClients clients, Duration least)
       throws Exception {
     int leader = cluster.awaitLeaderAmong(JobCluster.INSTANCES);
-    cluster.signal(leader, "STOP");
+    cluster.member(leader).pause();
     long paused = System.nanoTime();
     cluster.awaitLeaderAmong(others(leader));
     long takeover = System.nanoTime();
     TimeUnit.NANOSECONDS.sleep(paused + least.toNanos() - takeover); // the fault's length
     long resumed = System.nanoTime();
-    cluster.signal(leader, "CONT");
+    cluster.member(leader).resume();
     cluster.awaitReady();
     clients.awaitProgress();
     if (!least.isZero()) {

@@ -6,7 +6,6 @@ import static java.lang.System.currentTimeMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.example.scheduled.SecondsCluster.Event;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,16 +53,16 @@ class ScheduledSecondsTest {
       String when = inRun ? " in a run" : " between runs";
       int killed = leaderAt(inRun);
       long from = currentTimeMillis();
-      cluster.process(killed).kill();
+      cluster.member(killed).kill();
       awaitSuccessor("kill" + when, from, currentTimeMillis());
       relaunch(killed);
 
       int paused = leaderAt(inRun);
       from = currentTimeMillis();
-      cluster.process(paused).stop();
+      cluster.member(paused).pause();
       awaitSuccessor("pause" + when, from, currentTimeMillis());
       steady();
-      cluster.process(paused).resume();
+      cluster.member(paused).resume();
       steady();
     }
     for (boolean inRun : List.of(true, false)) {
@@ -80,8 +79,7 @@ class ScheduledSecondsTest {
   private void restart(int instance, boolean inRun) throws Exception {
     boolean leads = leaderAt(inRun) == instance;
     long from = currentTimeMillis();
-    ProcessHandle.of(cluster.process(instance).pid()).orElseThrow().destroy();
-    cluster.process(instance).awaitExit();
+    cluster.member(instance).terminate();
     if (leads) {
       long led = cluster.awaitEvents(1, "leads", from).at();
       faults.add(
@@ -107,7 +105,7 @@ class ScheduledSecondsTest {
     faults.add(new Fault(fault, from, Math.max(led + AT_LEAST_MILLIS, lockedUntil)));
   }
 
-  private void relaunch(int instance) throws IOException {
+  private void relaunch(int instance) {
     long from = currentTimeMillis();
     cluster.launch(instance);
     cluster.awaitEvents(1, "ready", from);
