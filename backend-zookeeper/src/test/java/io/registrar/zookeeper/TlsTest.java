@@ -4,8 +4,8 @@ import static io.registrar.fixture.tls.CertificateAuthority.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.fixture.zookeeper.ServerProcess;
 import io.registrar.fixture.tls.CertificateAuthority;
+import io.registrar.fixture.zookeeper.ServerProcess;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;

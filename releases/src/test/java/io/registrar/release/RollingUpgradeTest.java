@@ -2,13 +2,13 @@ package io.registrar.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.fixture.sql.MySqlServer;
-import io.registrar.fixture.sql.PostgresServer;
-import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
+import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.jdbc.MySqlServer;
 import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.Deadline;

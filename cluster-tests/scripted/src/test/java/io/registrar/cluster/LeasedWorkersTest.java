@@ -3,8 +3,8 @@ package io.registrar.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.process.Ports;
+import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.internal.FreePorts;

@@ -2,16 +2,13 @@ package io.registrar.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.fixture.zookeeper.Quorum;
-import io.registrar.release.BuiltRelease;
-import io.registrar.release.RunningProgram;
-import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.FreePorts;
 import io.registrar.example.fleet.ChildMaster;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
+import io.registrar.fixture.zookeeper.Quorum;
+import io.registrar.release.BuiltRelease;
 import io.registrar.zookeeper.Quorum;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.registrar.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.fixture.sql.PostgresServer;
-import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.fixture.process.GrowingFile;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
+import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.process.Program;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.zookeeper.Quorum;
-import io.registrar.fixture.process.Program;
 import io.registrar.jdbc.MySqlServer;
 import io.registrar.zookeeper.Quorum;
 import java.io.IOException;

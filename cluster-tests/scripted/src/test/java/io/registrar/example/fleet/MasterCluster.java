@@ -1,10 +1,7 @@
 package io.registrar.example.fleet;
 
-import io.registrar.fixture.sql.SqlServer;
-import io.registrar.tck.fault.ChildJvm;
-import io.registrar.tck.fault.Deadline;
-import java.io.IOException;
 import io.registrar.fixture.process.Cluster;
+import io.registrar.fixture.sql.SqlServer;
 import io.registrar.jdbc.SqlServer;
 import java.net.URI;
 import java.nio.file.Path;
