@@ -24,7 +24,7 @@ enum Jars {
   NETTY("/reactor-netty|/io/netty/|/spring-boot-(reactor-)?netty/"),
   OF_OTHER_TESTS(
       "/spring-security-(?!crypto)|/spring-(session-core|jdbc|test)/|/org/eclipse/jetty/"
-          + "|/tomcat-(jdbc|juli)/|/commons-(dbcp2|pool2)/|/jakarta.transaction-api/"
+          + "|/bouncycastle/|/tomcat-(jdbc|juli)/|/commons-(dbcp2|pool2)/|/jakarta.transaction-api/"
           + "|/spring-boot-(security|jdbc|sql|transaction|persistence|test|test-autoconfigure|[a-z]+-test)/");
 
   private final Pattern paths;
