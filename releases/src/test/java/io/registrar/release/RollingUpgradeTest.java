@@ -9,8 +9,6 @@ import io.registrar.fixture.process.Program;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.Quorum;
-import io.registrar.jdbc.MySqlServer;
-import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.sql.PostgresServer;
-import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.internal.FreePorts;
 import java.net.Socket;

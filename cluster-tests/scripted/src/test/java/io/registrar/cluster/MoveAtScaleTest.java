@@ -9,7 +9,6 @@ import io.registrar.RegistryHead;
 import io.registrar.example.fleet.ChildMaster;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.EmbeddedServer;
-import io.registrar.jdbc.PostgresServer;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;

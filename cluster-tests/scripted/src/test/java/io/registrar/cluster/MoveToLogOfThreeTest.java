@@ -9,7 +9,6 @@ import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
 import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.release.BuiltRelease;
-import io.registrar.zookeeper.Quorum;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,6 @@ import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.Quorum;
-import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.fixture.process.Program;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.zookeeper.Quorum;
-import io.registrar.jdbc.MySqlServer;
-import io.registrar.zookeeper.Quorum;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;

@@ -2,7 +2,6 @@ package io.registrar.example.fleet;
 
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.sql.SqlServer;
-import io.registrar.jdbc.SqlServer;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

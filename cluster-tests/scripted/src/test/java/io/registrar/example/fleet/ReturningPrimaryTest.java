@@ -3,7 +3,6 @@ package io.registrar.example.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.sql.PostgresServer;
-import io.registrar.jdbc.PostgresServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

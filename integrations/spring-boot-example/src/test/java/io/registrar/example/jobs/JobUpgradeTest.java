@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.example.notes.ShortNotes;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.sql.PostgresServer;
-import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.internal.ReleaseCheckout;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
 import io.registrar.fixture.sql.MySqlServer;
-import io.registrar.jdbc.MySqlServer;
 import io.registrar.tck.fault.internal.Requests;
 import java.nio.file.Path;
 import java.time.Duration;
