@@ -108,7 +108,7 @@
     <!-- The formatter is slow, and so checks only with the slow tests and in CI. -->
     <formatter.phase>none</formatter.phase>
 
-    <!-- Tests that take more than a few seconds, or need Chromium or promtool, are tagged "slow" and run by -Pslow.
+    <!-- Tests that generate faults, mostly wait, or need another program, are tagged "slow" and run by -Pslow.
          Those that take minutes, or measure, are tagged "full". -Pfull runs both. -->
     <test.excluded>slow | full</test.excluded>
 
@@ -127,6 +127,9 @@
 
     <!-- In how many JVMs a module's test classes run: several where the build has no other module to build meanwhile. -->
     <test.jvms>1</test.jvms>
+    <!-- The same for the modules whose ordinary tests wait much, while their slow ones need the machine. -->
+    <test.jvms.unlessSlow>2</test.jvms.unlessSlow>
+    <test.jvms.ofTheApi>4</test.jvms.ofTheApi>
     <!-- The same for a module whose tests measure under -Pfull, and must then run alone. -->
     <test.jvms.unlessMeasuring>2</test.jvms.unlessMeasuring>
 
@@ -870,11 +873,13 @@
       </modules>
     </profile>
     <profile>
-      <!-- Runs only the tests tagged "slow": .ci/run has run the ordinary ones before. -->
+      <!-- Runs only the tests tagged "slow", and the slow parts of those tagged "in-parts". -->
       <id>slow</id>
       <properties>
         <test.excluded>!(slow | in-parts) | full</test.excluded>
         <formatter.phase>process-sources</formatter.phase>
+        <test.jvms.unlessSlow>1</test.jvms.unlessSlow>
+        <test.jvms.ofTheApi>2</test.jvms.ofTheApi>
         <test.jvm.compiler.ofSearches>-XX:+TieredCompilation</test.jvm.compiler.ofSearches>
       </properties>
     </profile>
@@ -886,6 +891,8 @@
         <test.jvms.unlessMeasuring>1</test.jvms.unlessMeasuring>
         <test.rulesBesideEachOther>false</test.rulesBesideEachOther>
         <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
+        <test.jvms.unlessSlow>1</test.jvms.unlessSlow>
+        <test.jvms.ofTheApi>2</test.jvms.ofTheApi>
         <test.jvm.compiler.ofSearches>-XX:+TieredCompilation</test.jvm.compiler.ofSearches>
         <test.jvm.collector>-XX:+UseG1GC</test.jvm.collector>
         <test.language.ofStorages/>

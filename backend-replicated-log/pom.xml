@@ -17,6 +17,7 @@
     <module.name>io.registrar.log</module.name>
     <!-- The simulator computes. -->
     <test.jvm.compiler>${test.jvm.compiler.ofSearches}</test.jvm.compiler>
+    <test.jvms>${test.jvms.unlessSlow}</test.jvms>
 
     <!-- Which tests run: the ordinary ones, and with -Pfull also the long campaigns (docs/testing.md). -->
     <tests.run>!campaign &amp; !replay</tests.run>

@@ -17,7 +17,7 @@
     <module.name>io.registrar</module.name>
     <!-- The tests against the model compute. -->
     <test.jvm.compiler>${test.jvm.compiler.ofSearches}</test.jvm.compiler>
-    <test.jvms>2</test.jvms>
+    <test.jvms>${test.jvms.ofTheApi}</test.jvms>
   </properties>
 
   <!-- Whoever embeds the registrar or writes a backend inherits these, so there are as few as can be. -->

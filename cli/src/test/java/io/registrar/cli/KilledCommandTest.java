@@ -42,6 +42,7 @@ class KilledCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void aRestoreThatWasKilled() throws Exception {
     restore(1, FEW, 1);
   }
@@ -53,6 +54,7 @@ class KilledCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void aMoveThatWasKilled() throws Exception {
     move(1, FEW, 1);
   }

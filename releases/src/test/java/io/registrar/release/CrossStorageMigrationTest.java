@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Records of every kind, an embedder's own among them, go from each storage to the next and come
  * back the same to the byte: by a file, and by a move.
  */
+@Tag("slow")
 class CrossStorageMigrationTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

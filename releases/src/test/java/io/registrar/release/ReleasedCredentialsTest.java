@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The logins of an earlier release's credentials file work, each with its role. */
+@Tag("slow")
 class ReleasedCredentialsTest {
   private static final String LEADS = "reference-master leads at ";
 

@@ -81,6 +81,7 @@ class ReleasedStoresTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void zooKeeper(Release release) throws Exception {
     Path data = release.unpack("zookeeper", home.resolve("server"));
     Files.writeString(home.resolve(Witness.FILE_NAME), release.text("zookeeper.witness"));
@@ -93,6 +94,7 @@ class ReleasedStoresTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void postgreSql(Release release) throws Exception {
     Files.writeString(home.resolve(Witness.FILE_NAME), release.text("postgresql.witness"));
     PostgresServer server = PostgresServer.shared();

@@ -24,6 +24,7 @@ class KitServicesTest {
           @Override
           public Enumeration<URL> getResources(String name) throws IOException {
             List<URL> all = Collections.list(super.getResources(name));
+            all.removeIf(it -> it.toString().matches(".*/fixtures[/-]junit.*")); // our tests' own
             if (all.size() > 1) {
               all.removeIf(it -> !it.toString().contains("junit-platform-launcher"));
             }

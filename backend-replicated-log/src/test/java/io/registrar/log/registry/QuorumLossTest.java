@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ class QuorumLossTest {
   @TempDir private Path root;
 
   @Test
+  @Tag("slow")
   void survivorKeepsEveryRecordLeadsAloneAndGrows() throws Exception {
     Map<String, String> written = new TreeMap<>();
     Path home;

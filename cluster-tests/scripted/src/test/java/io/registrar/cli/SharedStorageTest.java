@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class SharedStorageTest {
   private Map<String, String> options = Map.of();
 
   @Test
+  @Tag("slow")
   void aDatabaseIsSavedRestoredAndMovedWithin(@TempDir Path directory) throws Exception {
     PostgresServer server = PostgresServer.shared();
     options = server.options(server.url(server.createDatabase()));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * one again, call {@code play} with it.
  */
 class OperationsAgainstModelTest {
-  private static final int SEQUENCES = ThisRun.cases(150, 1_500);
+  private static final int SEQUENCES = ThisRun.cases(400, 1_500);
   private static final int MANY_SEQUENCES = 10_000;
   private static final int STEPS = 20;
 

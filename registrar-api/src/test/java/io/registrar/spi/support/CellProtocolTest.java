@@ -5,6 +5,8 @@ import static io.registrar.spi.support.SimulatedCell.MS;
 import static io.registrar.spi.support.SimulatedContender.POLL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.spi.support.SimulatedCell.Weather;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of {@link CellProtocol}, by simulation. After every event, at most one leads. */
 class CellProtocolTest {
-  private static final int SEEDS = Integer.getInteger("registrar.cell.seeds", 240);
+  private static final int SEEDS =
+      Integer.getInteger("registrar.cell.seeds", ThisRun.cases(40, 240));
   private static final long FIRST_SEED = Long.getLong("registrar.cell.seed", 0);
 
   /** To notice a change, and to answer it. */
@@ -22,6 +25,7 @@ class CellProtocolTest {
   private static final long LONGEST_LEASE = 4300 * MS;
 
   @Test
+  @Search
   void neverTwoLeadAndOneDoesWhenItIsCalm() {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       try {
