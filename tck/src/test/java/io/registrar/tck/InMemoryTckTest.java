@@ -1,11 +1,9 @@
 package io.registrar.tck;
 
-import io.registrar.fixture.junit.KitInParts;
 import io.registrar.memory.InMemoryStorageProvider;
 import java.nio.file.Path;
 
 /** The in-memory storage keeps the contract, but for what outlives a process. */
-@KitInParts
 class InMemoryTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {
