@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,14 +35,7 @@ class ApplyAndWaitTest {
   private record Count(long value) {}
 
   private final ScriptedStorage storage = new ScriptedStorage().ignoringInterrupts();
-  private Registrar registrar;
-
-  @AfterEach
-  void close() {
-    if (registrar != null) {
-      registrar.close();
-    }
-  }
+  @AutoClose private Registrar registrar;
 
   @Test
   void singleCallerCommitsOnItsOwnThread() throws Exception {

@@ -8,14 +8,14 @@ import io.registrar.testing.TestRegistrar;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DecisionRetentionTest {
   private static final Duration EXPIRY = Duration.ofDays(91);
 
-  private final TestRegistrar registry = TestRegistrar.of();
+  @AutoClose private final TestRegistrar registry = TestRegistrar.of();
 
   @BeforeEach
   void twoSubjectsExist() {
@@ -25,11 +25,6 @@ class DecisionRetentionTest {
           edit.put(Weight.TYPE, new Weight("b", 2));
           return true;
         });
-  }
-
-  @AfterEach
-  void close() {
-    registry.close();
   }
 
   @Test

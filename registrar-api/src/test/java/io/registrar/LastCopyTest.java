@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +32,7 @@ class LastCopyTest {
   private final ScriptedStorage source = new ScriptedStorage();
   private final ScriptedStorage target = new ScriptedStorage();
   private final List<CompletableFuture<Outcome<String>>> doomed = new ArrayList<>();
-  private Registrar registrar;
+  @AutoClose private Registrar registrar;
   private Gate firstCopy;
   private FutureTask<Moved> move;
   private Thread mover;
@@ -48,11 +48,6 @@ class LastCopyTest {
     mover = new Thread(move, "mover");
     mover.start();
     firstCopy.reached.await();
-  }
-
-  @AfterEach
-  void close() {
-    registrar.close();
   }
 
   @Test

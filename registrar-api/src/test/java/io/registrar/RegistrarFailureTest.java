@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,14 +31,7 @@ class RegistrarFailureTest {
   private static final AgentInfo INFO = new AgentInfo("host-1", 5051, Map.of(), Map.of());
 
   private final ScriptedStorage storage = new ScriptedStorage();
-  private Registrar registrar;
-
-  @AfterEach
-  void close() {
-    if (registrar != null) {
-      registrar.close();
-    }
-  }
+  @AutoClose private Registrar registrar;
 
   @Test
   void afterAnUnavailableCommitItStillLeads() throws Exception {

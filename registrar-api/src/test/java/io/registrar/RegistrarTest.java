@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class RegistrarTest {
@@ -29,14 +29,7 @@ class RegistrarTest {
   private record Job(String id, String payload) {}
 
   private final ScriptedStorage storage = new ScriptedStorage();
-  private Registrar registrar;
-
-  @AfterEach
-  void close() {
-    if (registrar != null) {
-      registrar.close();
-    }
-  }
+  @AutoClose private Registrar registrar;
 
   @Test
   void anAdmittedAgentIsThereAfterTheNextRecovery() throws Exception {

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,17 +30,12 @@ class WaitingInCallbackTest {
 
   private final ScriptedStorage storage = new ScriptedStorage();
   private final AtomicInteger notes = new AtomicInteger();
-  private Registrar registrar;
+  @AutoClose private Registrar registrar;
 
   @BeforeEach
   void recover() throws Exception {
     var options = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).types(List.of(NOTE));
     registrar = Registrar.recover(storage, options.build());
-  }
-
-  @AfterEach
-  void close() {
-    registrar.close();
   }
 
   @Test

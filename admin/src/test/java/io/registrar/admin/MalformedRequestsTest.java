@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ class MalformedRequestsTest {
       List.of("", "%00", "a%00b", "%ED%A0%BD", "%F0%9F", "%F0%9F%98%80", "%0A", "x".repeat(600));
 
   @TempDir private static Path work;
-  private static EmbeddedMaster master;
+  @AutoClose private static EmbeddedMaster master;
 
   @BeforeAll
   static void start() throws Exception {
@@ -41,11 +41,6 @@ class MalformedRequestsTest {
             .types(RecordType.json("service", Service.class, Service::id))
             .start();
     master = new EmbeddedMaster(elector, Map.of("allow_repairs", "true")).awaitLeads();
-  }
-
-  @AfterAll
-  static void stop() {
-    master.close();
   }
 
   @ParameterizedTest

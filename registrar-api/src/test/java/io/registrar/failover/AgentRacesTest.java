@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,17 +34,12 @@ class AgentRacesTest {
   private static final Instant SINCE = Instant.parse("2026-01-01T00:00:00Z");
 
   private final InMemoryStorage storage = new InMemoryStorage();
-  private Registrar registrar;
+  @AutoClose private Registrar registrar;
 
   @BeforeEach
   void admitOne() throws Exception {
     recover();
     atOnce(new AdmitAgent("a", INFO));
-  }
-
-  @AfterEach
-  void close() {
-    registrar.close();
   }
 
   @Test

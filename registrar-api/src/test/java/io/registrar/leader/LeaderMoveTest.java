@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,17 +45,12 @@ class LeaderMoveTest {
           super.stopLeading(why);
         }
       };
-  private LeaderElector elector;
+  @AutoClose private LeaderElector elector;
 
   @BeforeEach
   void lead() throws Exception {
     elector = LeaderElector.on("memory", work, old).listener(master).start();
     admit("a1");
-  }
-
-  @AfterEach
-  void close() {
-    elector.close();
   }
 
   @Test

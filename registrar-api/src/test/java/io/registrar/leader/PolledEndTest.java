@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The futures of a registrar's and an elector's end, for callers that ask again and again. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PolledEndTest {
-  private LeaderElector elector;
+  @AutoClose private LeaderElector elector;
   private List<Supplier<CompletableFuture<?>>> ends;
 
   @BeforeEach
@@ -32,11 +32,6 @@ class PolledEndTest {
     elector = LeaderElector.on("in_memory", work, Map.of()).start();
     Registrar registrar = elector.awaitLead(Duration.ofSeconds(20));
     ends = List.of(registrar::terminated, elector::ended);
-  }
-
-  @AfterEach
-  void close() {
-    elector.close();
   }
 
   @Test

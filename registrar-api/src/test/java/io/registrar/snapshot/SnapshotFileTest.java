@@ -39,7 +39,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,7 +50,7 @@ class SnapshotFileTest {
 
   @TempDir private Path directory;
   private final InMemoryStorage storage = new InMemoryStorage();
-  private Registrar registrar;
+  @AutoClose private Registrar registrar;
 
   @BeforeEach
   void lead() throws Exception {
@@ -61,11 +61,6 @@ class SnapshotFileTest {
       AgentInfo info = new AgentInfo("höst\u2028", 5051, Map.of("rack", "r1"), Map.of());
       registrar.applyAndWait(new AdmitAgent(id, info), Principal.MASTER);
     }
-  }
-
-  @AfterEach
-  void end() {
-    registrar.close();
   }
 
   private Path file() {

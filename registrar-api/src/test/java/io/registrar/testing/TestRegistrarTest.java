@@ -10,19 +10,14 @@ import io.registrar.record.RecordType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class TestRegistrarTest {
-  private final TestRegistrar registry = TestRegistrar.of(Build.TYPE);
+  @AutoClose private final TestRegistrar registry = TestRegistrar.of(Build.TYPE);
 
   record Build(String id, Instant begun) {
     static final RecordType<Build> TYPE = RecordType.json("build", Build.class, Build::id);
-  }
-
-  @AfterEach
-  void close() {
-    registry.close();
   }
 
   @Test

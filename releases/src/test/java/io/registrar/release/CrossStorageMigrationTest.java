@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class CrossStorageMigrationTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path home;
-  private EmbeddedServer zooKeeper;
+  @AutoClose private EmbeddedServer zooKeeper;
   private List<Place> places;
 
   /** A storage, by what it is called and told. */
@@ -63,11 +63,6 @@ class CrossStorageMigrationTest {
                 Map.of("zk", "zk://" + zooKeeper.connectString() + "/registrar")),
             new Place("replicated_log", home.resolve("log"), Map.of()),
             new Place("leveldb", home.resolve("last"), Map.of()));
-  }
-
-  @AfterEach
-  void stopServers() {
-    zooKeeper.close();
   }
 
   @Test

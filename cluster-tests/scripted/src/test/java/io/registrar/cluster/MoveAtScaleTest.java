@@ -30,7 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class MoveAtScaleTest {
   private static final Class<?> COMMAND = io.registrar.cli.Main.class;
 
   @TempDir private Path home;
-  private EmbeddedServer zooKeeper;
+  @AutoClose private EmbeddedServer zooKeeper;
 
   private record Place(String provider, Path work, Map<String, String> options) {
     Storage open() throws Exception {
@@ -69,11 +69,6 @@ class MoveAtScaleTest {
       options.forEach((name, value) -> all.add("--" + name + "=" + value));
       return all.toArray(String[]::new);
     }
-  }
-
-  @AfterEach
-  void stopZooKeeper() {
-    zooKeeper.close();
   }
 
   @BeforeEach

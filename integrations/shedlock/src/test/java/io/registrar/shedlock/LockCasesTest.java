@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import net.javacrumbs.shedlock.core.SimpleLock;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,15 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LockCasesTest {
   private static final Duration MINUTE = ofMinutes(1);
 
-  private final LockPair pair;
+  @AutoClose private final LockPair pair;
 
   LockCasesTest(@TempDir Path work) {
     pair = new LockPair(work);
-  }
-
-  @AfterEach
-  void close() {
-    pair.close();
   }
 
   private Optional<SimpleLock> lock(String name) {

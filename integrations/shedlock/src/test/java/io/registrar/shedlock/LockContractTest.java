@@ -21,24 +21,19 @@ import net.javacrumbs.shedlock.core.LockAssert;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockExtender;
 import net.javacrumbs.shedlock.core.SimpleLock;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The public class under ShedLock's own executor, with real clocks and its own thread. */
 class LockContractTest {
-  private final LeaderElector elector;
+  @AutoClose private final LeaderElector elector;
   private final RegistrarLockProvider provider;
 
   LockContractTest(@TempDir Path work) throws Exception {
     elector = LeaderElector.on("in_memory", work, Map.of()).start();
     provider = new RegistrarLockProvider(elector);
     elector.awaitLead(LockInstance.PATIENCE);
-  }
-
-  @AfterEach
-  void close() {
-    elector.close();
   }
 
   static LockConfiguration named(String name, Duration atMost, Duration atLeast) {

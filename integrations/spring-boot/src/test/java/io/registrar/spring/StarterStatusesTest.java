@@ -16,7 +16,7 @@ import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** What clients see of our failures, without forwarding. */
 class StarterStatusesTest {
-  private static ConfigurableApplicationContext context;
+  @AutoClose private static ConfigurableApplicationContext context;
 
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration
@@ -133,11 +133,6 @@ class StarterStatusesTest {
             "--registrar.storage=in_memory",
             "--server.address=127.0.0.1",
             "--server.port=0");
-  }
-
-  @AfterAll
-  static void stop() {
-    context.close();
   }
 
   @ParameterizedTest

@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,21 +34,17 @@ class OwnerOnlyTest {
   private static final UserPrincipal EVERYONE = () -> "Everyone";
   private static final List<AclEntry> OPEN = List.of(allow(EVERYONE, READ_DATA));
 
+  @AutoClose
   private final FileSystem acls =
       Jimfs.newFileSystem(
           Configuration.windows().toBuilder()
               .setAttributeViews("basic", "acl")
               .setDefaultAttributeValue("acl:acl", OPEN)
               .build());
-  private final FileSystem bare = Jimfs.newFileSystem(Configuration.windows());
+
+  @AutoClose private final FileSystem bare = Jimfs.newFileSystem(Configuration.windows());
   private final Path withAcls = acls.getPath("C:\\work");
   private final Path withNeither = bare.getPath("C:\\work");
-
-  @AfterEach
-  void close() throws IOException {
-    acls.close();
-    bare.close();
-  }
 
   @Test
   void modesAreUsedWhereThereAreAny(@TempDir Path directory) throws IOException {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -41,7 +41,7 @@ class StalledLeaderTest {
 
   private final SharedMemory memory = new SharedMemory();
   private final SettableClock clock = new SettableClock(Instant.parse("2030-01-01T00:00:00Z"));
-  private Registrar registrar;
+  @AutoClose private Registrar registrar;
 
   @BeforeEach
   void leadBeyondTheFirstGrace() throws Exception {
@@ -50,11 +50,6 @@ class StalledLeaderTest {
         Registrar.recover(memory.open(), options.trustedClock(clock).queueCapacity(1).build());
     clock.advance(TYPE.grace());
     renew();
-  }
-
-  @AfterEach
-  void close() {
-    registrar.close();
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +24,7 @@ class LeaseTest {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final Job JOB = new Job("job-1", "make", Optional.empty(), 0);
 
+  @AutoClose
   private final TestRegistrar registry = TestRegistrar.of(Job.TYPE, Lease.TYPE, JobEvent.TYPE);
 
   @BeforeEach
@@ -34,11 +35,6 @@ class LeaseTest {
   private static Job submit(RegistryEdit edit) throws Refusal {
     edit.put(Job.TYPE, JOB);
     return JOB;
-  }
-
-  @AfterEach
-  void close() {
-    registry.close();
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,7 @@ class ScheduledSecondsTest {
   private static final String STOP = "graceful stop";
 
   private final List<Fault> faults = new ArrayList<>();
-  private final SecondsCluster cluster;
+  @AutoClose private final SecondsCluster cluster;
 
   /** {@code until} is when the page lets runs be skipped no longer. */
   private record Fault(String name, long from, long until) {
@@ -35,11 +35,6 @@ class ScheduledSecondsTest {
 
   ScheduledSecondsTest(@TempDir Path home) {
     cluster = new SecondsCluster(home);
-  }
-
-  @AfterEach
-  void close() {
-    cluster.close();
   }
 
   @Test
