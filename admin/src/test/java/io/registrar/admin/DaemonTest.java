@@ -1,14 +1,13 @@
 package io.registrar.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.memory.SharedMemory;
-import java.io.BufferedReader;
+import io.registrar.tck.fault.ChildJvm;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DaemonTest {
+  private static final Duration LIFE = Duration.ofMinutes(3);
+
   @TempDir private Path work;
 
   static final class Dies {
@@ -42,43 +43,16 @@ class DaemonTest {
 
   @Test
   void withDaemonThreadsTheProcessEnds() throws Exception {
-    Process process = start(work.toString(), "true");
-    try {
-      assertThat(report(process)).isEqualTo("kept alive by []");
-      assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-      assertThat(process.exitValue()).isEqualTo(1);
-    } finally {
-      process.destroyForcibly().waitFor();
+    try (ChildJvm process = ChildJvm.start(Dies.class, LIFE, work.toString(), "true")) {
+      assertThat(process.await("kept alive")).isEqualTo("kept alive by []");
+      assertThat(process.awaitExit()).isEqualTo(1);
     }
   }
 
   @Test
   void byDefaultThePortKeepsItAlive() throws Exception {
-    Process process = start(work.toString());
-    try {
-      assertThat(report(process)).contains("http-");
-    } finally {
-      process.destroyForcibly().waitFor();
+    try (ChildJvm process = ChildJvm.start(Dies.class, LIFE, work.toString())) {
+      assertThat(process.await("kept alive")).contains("http-");
     }
-  }
-
-  private static Process start(String... arguments) throws Exception {
-    ProcessBuilder java =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Dies.class.getName());
-    java.command().addAll(List.of(arguments));
-    return java.redirectErrorStream(true).start();
-  }
-
-  private static String report(Process process) {
-    BufferedReader said = process.inputReader(UTF_8);
-    return said.lines()
-        .filter(line -> line.startsWith("kept alive") || line.startsWith("Exception in"))
-        .findFirst()
-        .orElseThrow();
   }
 }

@@ -9,6 +9,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
+import io.registrar.tck.fault.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,11 +17,10 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.PrimitiveIterator;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -30,73 +30,18 @@ import java.util.stream.IntStream;
 final class ChildPrograms {
   private ChildPrograms() {}
 
-  /** A running child; closing kills it. */
-  record Child(Process process, BufferedReader says) implements AutoCloseable {
-    static Child start(String program, Path work, String... more) throws IOException {
-      return start(Map.of(), program, work, more);
-    }
+  static ChildJvm start(String program, Path work, String... more) throws IOException {
+    return startBy(List.of(), program, work, more);
+  }
 
-    static Child start(Map<String, String> environment, String program, Path work, String... more)
-        throws IOException {
-      List<String> command = new ArrayList<>();
-      command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      command.addAll(List.of("-Xmx128m", "-XX:-CreateCoredumpOnCrash", "-cp"));
-      command.add(System.getProperty("java.class.path"));
-      command.addAll(List.of(ChildPrograms.class.getName(), program, work.toString()));
-      command.addAll(List.of(more));
-      ProcessBuilder builder =
-          new ProcessBuilder(command).redirectErrorStream(true).directory(work.toFile());
-      builder.environment().putAll(environment);
-      Process process = builder.start();
-      return new Child(
-          process,
-          new BufferedReader(
-              new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8)));
-    }
-
-    /** Its next line that begins so; fails if it ends before. */
-    String await(String prefix) throws IOException {
-      StringBuilder before = new StringBuilder();
-      for (String line = says.readLine(); line != null; line = says.readLine()) {
-        if (line.startsWith(prefix)) {
-          return line;
-        }
-        before.append(line).append('\n');
-      }
-      throw new AssertionError("the child ended before it said '" + prefix + "': " + before);
-    }
-
-    /** Kills it once this number is acknowledged; answers the last number that was. */
-    int killAfter(int number) throws IOException {
-      int acknowledged = -1;
-      while (acknowledged < number) {
-        acknowledged = Integer.parseInt(await("acknowledged").split(" ")[1]);
-      }
-      kill();
-      for (String line = says.readLine(); line != null; line = says.readLine()) {
-        if (line.startsWith("acknowledged")) {
-          acknowledged = Integer.parseInt(line.split(" ")[1]);
-        }
-      }
-      return acknowledged;
-    }
-
-    void tell(String line) throws IOException {
-      process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-      process.getOutputStream().flush();
-    }
-
-    /** Kills it with SIGKILL; what it said before can still be read. */
-    void kill() {
-      process.toHandle().destroyForcibly();
-      process.onExit().orTimeout(20, TimeUnit.SECONDS).join();
-    }
-
-    @Override
-    public void close() {
-      kill();
-      process.destroy();
-    }
+  static ChildJvm startBy(List<String> launcher, String program, Path work, String... more)
+      throws IOException {
+    List<String> options =
+        List.of("-Xmx128m", "-XX:-CreateCoredumpOnCrash", "-XX:ErrorFile=target/hs_err_%p.log");
+    List<String> arguments = new ArrayList<>(List.of(program, work.toString()));
+    arguments.addAll(List.of(more));
+    return ChildJvm.startBy(
+        launcher, ChildPrograms.class, Duration.ofMinutes(10), options, arguments);
   }
 
   public static void main(String[] arguments) throws Exception {

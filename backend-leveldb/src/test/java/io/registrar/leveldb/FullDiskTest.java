@@ -2,7 +2,7 @@ package io.registrar.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.leveldb.ChildPrograms.Child;
+import io.registrar.tck.fault.ChildJvm;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ class FullDiskTest {
   void aFullDiskRefusesAndGoesOnOnceThereIsRoom(int megabytes) throws Exception {
     mountDisk(megabytes);
     Path ballast = directory.resolve("ballast");
-    try (Child child = Child.start("fill", directory, "10000")) {
+    try (ChildJvm child = ChildPrograms.start("fill", directory, "10000")) {
       assertThat(child.await("refused"))
           .contains("free disk space")
           .contains("Nothing was written");
@@ -42,18 +42,17 @@ class FullDiskTest {
       child.await("still reads");
       // Another program takes the rest.
       fillWith(ballast);
-      child.tell("again");
+      child.send("again");
       assertThat(fullAfter(child)).isEqualTo(first);
       Files.delete(ballast);
       run("mount", "-o", "remount,size=" + (megabytes + 40) + "m", directory.toString());
-      child.tell("again");
+      child.send("again");
       assertThat(fullAfter(child)).isGreaterThan(first + 200);
-      child.tell("end");
+      child.send("end");
       child.await("committed");
-      assertThat(child.process().waitFor(20, TimeUnit.SECONDS)).isTrue();
-      assertThat(child.process().exitValue()).isZero();
+      assertThat(child.awaitExit()).isZero();
     }
-    try (Child reader = Child.start("read", directory)) {
+    try (ChildJvm reader = ChildPrograms.start("read", directory)) {
       reader.await("record");
     }
   }
@@ -61,7 +60,7 @@ class FullDiskTest {
   @Test
   void aWriteLeavesRoomToMergeEverythingWhileASnapshotIsRead() throws Exception {
     mountDisk(250);
-    try (Child child = Child.start("fill", directory, "200000")) {
+    try (ChildJvm child = ChildPrograms.start("fill", directory, "200000")) {
       int commits = fullAfter(child);
       assertThat(child.await("still reads")).isEqualTo("still reads " + commits);
     }
@@ -72,10 +71,10 @@ class FullDiskTest {
     mountDisk(200);
     writeTables();
     leaveFree(0);
-    try (Child child = Child.start("open", directory)) {
+    try (ChildJvm child = ChildPrograms.start("open", directory)) {
       leaveFree(neededBytes(child.await("UnavailableException")));
     }
-    try (Child child = Child.start("merge", directory)) {
+    try (ChildJvm child = ChildPrograms.start("merge", directory)) {
       assertThat(child.await("read")).isEqualTo("read 150");
     }
   }
@@ -85,7 +84,7 @@ class FullDiskTest {
     mountDisk(200);
     writeTables();
     leaveFree(75 << 20);
-    try (Child child = Child.start("overlap", directory)) {
+    try (ChildJvm child = ChildPrograms.start("overlap", directory)) {
       assertThat(child.await("second"))
           .contains("UnavailableException")
           .contains("free disk space");
@@ -94,8 +93,8 @@ class FullDiskTest {
   }
 
   /** Writes 150 records that take 30 MB, in tables that are still to be merged. */
-  private void writeTables() throws IOException {
-    try (Child child = Child.start("write", directory, "0", "200000", "150")) {
+  private void writeTables() throws Exception {
+    try (ChildJvm child = ChildPrograms.start("write", directory, "0", "200000", "150")) {
       child.await("acknowledged 149");
     }
   }
@@ -116,18 +115,18 @@ class FullDiskTest {
   @Test
   void openingOnAFullDiskIsRefusedAndWorksOnceThereIsRoom() throws Exception {
     mountDisk(40);
-    try (Child child = Child.start("fill", directory, "10000")) {
+    try (ChildJvm child = ChildPrograms.start("fill", directory, "10000")) {
       fullAfter(child);
       child.kill();
     }
     Path ballast = directory.resolve("ballast");
     fillWith(ballast);
-    try (Child child = Child.start("open", directory)) {
+    try (ChildJvm child = ChildPrograms.start("open", directory)) {
       assertThat(child.await("UnavailableException")).contains("free disk space");
     }
     Files.delete(ballast);
     run("mount", "-o", "remount,size=100m", directory.toString());
-    try (Child child = Child.start("open", directory)) {
+    try (ChildJvm child = ChildPrograms.start("open", directory)) {
       child.await("open");
     }
   }
@@ -135,17 +134,17 @@ class FullDiskTest {
   @Test
   void leftoverOfAnInterruptedCompactionIsNotATable() throws Exception {
     mountDisk(40);
-    try (Child child = Child.start("write", directory, "0", "10", "5")) {
+    try (ChildJvm child = ChildPrograms.start("write", directory, "0", "10", "5")) {
       child.await("acknowledged 4");
     }
     Files.write(TestStores.files(directory).resolve("999999.sst"), new byte[30 << 20]);
-    try (Child child = Child.start("open", directory)) {
+    try (ChildJvm child = ChildPrograms.start("open", directory)) {
       child.await("open");
     }
     assertThat(TestStores.files(directory).resolve("999999.sst")).doesNotExist();
   }
 
-  private static int fullAfter(Child child) throws IOException {
+  private static int fullAfter(ChildJvm child) throws InterruptedException {
     return Integer.parseInt(child.await("full after").substring("full after ".length()));
   }
 

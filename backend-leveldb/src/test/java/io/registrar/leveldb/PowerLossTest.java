@@ -2,7 +2,7 @@ package io.registrar.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.leveldb.ChildPrograms.Child;
+import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.PowerLoss;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,9 +38,9 @@ class PowerLossTest {
       // Values that stay in one page, and such that fill logs, so that tables are written too.
       int padding = round % 2 == 0 ? random.nextInt(600) : 10_000 + random.nextInt(20_000);
       int acknowledged;
-      try (Child child =
-          Child.start(loss.environment(), "write", work, "0", Integer.toString(padding))) {
-        acknowledged = child.killAfter(random.nextInt(round % 4 == 0 ? 5 : 900));
+      try (ChildJvm child =
+          ChildPrograms.startBy(loss.launcher(), "write", work, "0", Integer.toString(padding))) {
+        acknowledged = killAfter(child, random.nextInt(round % 4 == 0 ? 5 : 900));
       }
       for (int image = 0; image < IMAGES_A_ROUND; image++) {
         Path made = directory.resolve("image");
@@ -62,6 +62,14 @@ class PowerLossTest {
     System.out.printf(
         "power loss: %d images, %d of them without the commit in flight%n",
         rounds * IMAGES_A_ROUND, torn);
+  }
+
+  /** Kills it once this number is acknowledged; answers the last number that was. */
+  private static int killAfter(ChildJvm child, int number) throws InterruptedException {
+    child.await("acknowledged " + number);
+    child.kill();
+    return number
+        + (int) child.drain().stream().filter(it -> it.startsWith("acknowledged")).count();
   }
 
   /** Answers whether it holds exactly what was acknowledged. */

@@ -2,7 +2,7 @@ package io.registrar.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.leveldb.ChildPrograms.Child;
+import io.registrar.tck.fault.ChildJvm;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,20 +14,20 @@ class ProcessDeathTest {
 
   @Test
   void secondProcessSeesTheHolderAndOpensAfterItDies() throws Exception {
-    try (Child holder = Child.start("hold", work)) {
+    try (ChildJvm holder = ChildPrograms.start("hold", work)) {
       String pid = holder.await("open").split(" ")[1];
-      try (Child second = Child.start("open", work)) {
+      try (ChildJvm second = ChildPrograms.start("open", work)) {
         assertThat(second.await("InUseException"))
             .contains("process " + pid)
             .contains(" on ")
             .contains("since");
       }
       // The attempt has not taken the lock away from the holder.
-      try (Child third = Child.start("open", work)) {
+      try (ChildJvm third = ChildPrograms.start("open", work)) {
         third.await("InUseException");
       }
       holder.kill();
-      try (Child heir = Child.start("open", work)) {
+      try (ChildJvm heir = ChildPrograms.start("open", work)) {
         heir.await("open");
       }
     }
@@ -36,11 +36,11 @@ class ProcessDeathTest {
   @Test
   void aProgramThatOnlyKnowsLevelsOwnLockIsNoticed() throws Exception {
     TestStores.smallStore(work);
-    try (Child holder = Child.start("hold", work)) {
+    try (ChildJvm holder = ChildPrograms.start("hold", work)) {
       holder.await("open");
       // As if by a program that does not look at OWNER.
       java.nio.file.Files.delete(TestStores.files(work).resolve("OWNER"));
-      try (Child second = Child.start("open", work)) {
+      try (ChildJvm second = ChildPrograms.start("open", work)) {
         assertThat(second.await("InUseException")).contains("LOCK");
       }
     }

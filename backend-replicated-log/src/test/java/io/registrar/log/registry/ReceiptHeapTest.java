@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.Registrar;
 import io.registrar.RequestKey;
 import io.registrar.leader.LeaderElector;
+import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -33,29 +33,12 @@ class ReceiptHeapTest {
   @Test
   void aReceiptTakesUnder650BytesOnALeaderAndOnItsSuccessor(@TempDir Path work) throws Exception {
     Path figures = work.resolve("figures");
-    Path output = work.resolve("output");
-    Process child =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:MarkSweepDeadRatio=0",
-                "-XX:-UseTLAB",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                ReceiptHeapTest.class.getName(),
-                work.resolve("master").toString(),
-                figures.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      assertThat(child.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
-    } finally {
-      child.destroyForcibly();
+    List<String> exact =
+        List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:MarkSweepDeadRatio=0", "-XX:-UseTLAB");
+    List<String> paths = List.of(work.resolve("master").toString(), figures.toString());
+    try (ChildJvm child = ChildJvm.start(ReceiptHeapTest.class, PATIENCE, exact, paths)) {
+      assertThat(child.awaitExit()).as(child::errorText).isZero();
     }
-    assertThat(child.exitValue()).as(Files.readString(output)).isZero();
     assertThat(Files.readAllLines(figures))
         .map(Long::valueOf)
         .hasSize(2)

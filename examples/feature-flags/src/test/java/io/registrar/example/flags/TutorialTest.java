@@ -3,30 +3,29 @@ package io.registrar.example.flags;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.process.Cluster;
+import io.registrar.fixture.process.Command;
+import io.registrar.fixture.process.Ports;
+import io.registrar.fixture.process.Program;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.FreePorts;
 import io.registrar.tck.fault.internal.Requests;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,21 +38,10 @@ class TutorialTest {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private final List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
-  private final String members =
-      String.format(
-          Locale.ROOT,
-          "1@127.0.0.1:%d,2@127.0.0.1:%d,3@127.0.0.1:%d",
-          FreePorts.next(),
-          FreePorts.next(),
-          FreePorts.next());
-  private final Map<Integer, Process> instances = new HashMap<>();
+  private final Ports http = new Ports();
+  private final String members = new Ports().members(3);
+  @AutoClose private final Cluster<Program> instances = new Cluster<>(PATIENCE);
   @TempDir private Path project;
-
-  @AfterEach
-  void stop() {
-    instances.values().forEach(TutorialTest::kill);
-  }
 
   @Test
   void bookingSurvivesTheKillOfTheLeader() throws IOException {
@@ -63,10 +51,10 @@ class TutorialTest {
     }
     assertPageShows(0, book(1, "12A", "Ada"), book(2, "12A", "Bob"), list(3));
 
-    int leader = ports.indexOf(answer(1, "PUT", "12A", "Ada").uri().getPort()) + 1;
-    String announcement = "instance " + leader + " leads";
-    Deadline.after(PATIENCE).await(announcement, () -> log(leader).contains(announcement));
-    kill(instances.get(leader));
+    int port = answer(1, "PUT", "12A", "Ada").uri().getPort();
+    int leader = instances.awaitOne("one has the port that answered", id -> http.of(id) == port);
+    instances.member(leader).await("instance " + leader + " leads");
+    instances.member(leader).kill();
     int other = leader % 3 + 1;
     assertPageShows(
         1,
@@ -100,24 +88,13 @@ class TutorialTest {
     assertThat(status).as(said.toString(UTF_8)).isZero();
   }
 
-  private void start(int id) throws IOException {
+  private void start(int id) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> command =
         new ArrayList<>(List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-cp", "classes" + File.pathSeparator + CLASS_PATH, "seats.SeatServer"));
-    command.addAll(List.of(String.valueOf(id), ports.get(id - 1).toString(), "0", members));
-    instances.put(
-        id,
-        new ProcessBuilder(command)
-            .directory(project.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.appendTo(project.resolve(id + ".log").toFile()))
-            .start());
-  }
-
-  private static void kill(Process instance) {
-    instance.destroyForcibly();
-    Deadline.after(PATIENCE).awaitUninterrupted(instance + " ends", () -> !instance.isAlive());
+    command.addAll(List.of(String.valueOf(id), String.valueOf(http.of(id)), "0", members));
+    instances.start(id, () -> new Program("seats-" + id, Command.of(command).in(project)));
   }
 
   private String book(int id, String seat, String guest) {
@@ -130,11 +107,11 @@ class TutorialTest {
 
   /** Follows redirects and repeats the request, as the page's {@code retry} does. */
   private HttpResponse<String> answer(int id, String method, String seat, String guest) {
-    URI first = URI.create("http://127.0.0.1:" + ports.get(id - 1) + "/" + seat);
+    URI first = URI.create(http.url(id) + "/" + seat);
     URI next = first;
     String last = "nothing";
     Deadline deadline = Deadline.after(PATIENCE);
-    while (!deadline.hasPassed() && instances.get(id).isAlive()) {
+    while (!deadline.hasPassed() && instances.member(id).isAlive()) {
       try {
         HttpResponse<String> answer = Requests.sendAsync(method, next, guest).join();
         if (answer.statusCode() != 307 && answer.statusCode() != 503) {
@@ -148,11 +125,7 @@ class TutorialTest {
       }
       LockSupport.parkNanos(50_000_000); // leaves the processors to the instances
     }
-    throw new AssertionError(first + " last answered " + last + "; its log:\n" + log(id));
-  }
-
-  private String log(int id) {
-    return read(project.resolve(id + ".log"));
+    throw new AssertionError(first + " last answered " + last + "; " + instances.member(id));
   }
 
   private static String read(Path file) {

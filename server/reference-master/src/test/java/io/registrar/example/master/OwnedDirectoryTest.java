@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.registrar.example.master.flag.WorkDirectory;
-import java.nio.charset.StandardCharsets;
+import io.registrar.tck.fault.ChildJvm;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,21 +39,9 @@ class OwnedDirectoryTest {
   }
 
   private String takenByAnotherProcess() throws Exception {
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Attempt.class.getName(),
-                directory.toString())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    try {
-      String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-      return said;
-    } finally {
-      process.destroyForcibly();
+    try (var other = ChildJvm.start(Attempt.class, Duration.ofMinutes(2), directory.toString())) {
+      other.awaitExit();
+      return String.join("\n", other.drain());
     }
   }
 }
