@@ -2,15 +2,12 @@ package io.registrar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,24 +83,20 @@ class InspectCommandTest {
     LevelDbMaster.marksGone(work, "\u001b[31m");
     terminal.succeed("snapshot", "save", after.toString(), LEVELDB, there);
     Iterator<Path> answers = List.of(before, before, after).iterator();
-    HttpServer master =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    master.createContext(
-        "/snapshot",
-        exchange -> {
-          exchange.sendResponseHeaders(200, 0);
-          Files.copy(answers.next(), exchange.getResponseBody());
-          exchange.close();
-        });
-    master.start();
-    try {
-      String url = "--master=http://127.0.0.1:" + master.getAddress().getPort();
+    try (StubServers servers = new StubServers()) {
+      String master =
+          servers.start(
+              "/snapshot",
+              exchange -> {
+                exchange.sendResponseHeaders(200, 0);
+                Files.copy(answers.next(), exchange.getResponseBody());
+                exchange.close();
+              });
+      String url = "--master=" + master;
       assertThat(terminal.succeed("watch", "agent", "--times=3", "--seconds=1", url).lines())
           .satisfiesExactly(
               line -> assertThat(line).endsWith(" * agent/\\u001b[31m"),
               line -> assertThat(line).endsWith(" + agent/a2"));
-    } finally {
-      master.stop(0);
     }
   }
 

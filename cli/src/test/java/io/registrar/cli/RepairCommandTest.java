@@ -3,19 +3,15 @@ package io.registrar.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.registrar.record.Digest;
 import io.registrar.spi.RecordKey;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,13 +21,8 @@ class RepairCommandTest {
 
   private final Terminal terminal = new Terminal();
   private final List<String> asked = new CopyOnWriteArrayList<>();
-  private final List<HttpServer> servers = new ArrayList<>();
+  @AutoClose private final StubServers servers = new StubServers();
   @TempDir private Path work;
-
-  @AfterEach
-  void stop() {
-    servers.forEach(server -> server.stop(0));
-  }
 
   @Test
   void whatGetSavesIsWhatPutSends() throws Exception {
@@ -111,19 +102,15 @@ class RepairCommandTest {
   }
 
   private String master(int status, String answer) throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-          asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body);
-          exchange.sendResponseHeaders(status, 0);
-          exchange.getResponseBody().write(answer.getBytes(UTF_8));
-          exchange.close();
-        });
-    server.start();
-    servers.add(server);
-    return "--master=http://127.0.0.1:" + server.getAddress().getPort();
+    return "--master="
+        + servers.start(
+            "/",
+            exchange -> {
+              String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+              asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body);
+              exchange.sendResponseHeaders(status, 0);
+              exchange.getResponseBody().write(answer.getBytes(UTF_8));
+              exchange.close();
+            });
   }
 }

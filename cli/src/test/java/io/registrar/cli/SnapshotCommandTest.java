@@ -2,11 +2,8 @@ package io.registrar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.registrar.record.Agent;
 import io.registrar.spi.Storage;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,24 +95,20 @@ class SnapshotCommandTest {
   void savesFromARunningMaster() throws Exception {
     terminal.succeed("snapshot", "save", file, LEVELDB, there);
     byte[] bytes = Files.readAllBytes(Path.of(file));
-    HttpServer master =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    master.createContext(
-        "/snapshot",
-        exchange -> {
-          exchange.sendResponseHeaders(200, 0);
-          exchange.getResponseBody().write(bytes);
-          exchange.close();
-        });
-    master.start();
-    try {
-      String url = "--master=http://127.0.0.1:" + master.getAddress().getPort();
+    try (StubServers servers = new StubServers()) {
+      String master =
+          servers.start(
+              "/snapshot",
+              exchange -> {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(bytes);
+                exchange.close();
+              });
+      String url = "--master=" + master;
       Path copy = directory.resolve("copy.snapshot");
       terminal.succeed("snapshot", "save", copy.toString(), url);
       assertThat(Files.readAllBytes(copy)).isEqualTo(bytes);
       terminal.fail(ExitStatus.USAGE, "snapshot", "save", copy.toString(), url, LEVELDB);
-    } finally {
-      master.stop(0);
     }
   }
 

@@ -3,14 +3,10 @@ package io.registrar.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,13 +16,8 @@ class WatchCommandTest {
   private static final String RESET = "event: reset\ndata: {}\nid:\n\n";
 
   private final Terminal terminal = new Terminal();
-  private final List<HttpServer> servers = new ArrayList<>();
+  @AutoClose private final StubServers servers = new StubServers();
   private final List<String> asked = new CopyOnWriteArrayList<>();
-
-  @AfterEach
-  void stop() {
-    servers.forEach(server -> server.stop(0));
-  }
 
   private static String put(String id, String value) {
     return "event: put\ndata: {'kind':'note','id':'" + id + "'," + value + "}\n\n";
@@ -41,9 +32,7 @@ class WatchCommandTest {
   }
 
   private String master(boolean breaks, String... events) throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
+    return servers.start(
         "/watch",
         exchange -> {
           asked.add(
@@ -58,9 +47,6 @@ class WatchCommandTest {
             exchange.close();
           }
         });
-    server.start();
-    servers.add(server);
-    return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
   @Test
@@ -88,7 +74,7 @@ class WatchCommandTest {
     String master = "--master=" + master(false, RESET, commit(1));
     assertThat(terminal.succeed("watch", "--times=1", "--seconds=600", master)).isEmpty();
     terminal.fail(ExitStatus.USAGE, "watch", "Note", master);
-    servers.remove(0).stop(0);
+    servers.close();
     assertThat(terminal.fail(ExitStatus.CANNOT_RUN, "watch", master)).contains("cannot be reached");
   }
 }

@@ -2,8 +2,8 @@ package io.registrar.cli.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.SingleVerb;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
@@ -14,8 +14,8 @@ import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
+import io.registrar.tck.fault.FileDamage;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -25,10 +25,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** The verb on a log that the storage has written. */
 class LogVerbTest {
@@ -117,13 +115,10 @@ class LogVerbTest {
   }
 
   private Path segment() throws Exception {
-    try (Stream<Path> files = Files.walk(Path.of(log()))) {
-      return files
-          .filter(Files::isRegularFile)
-          .filter(file -> indexOfQuietly(file) >= 0)
-          .findFirst()
-          .orElseThrow();
-    }
+    return FileDamage.filesBelow(Path.of(log())).stream()
+        .filter(file -> indexOfQuietly(file) >= 0)
+        .findFirst()
+        .orElseThrow();
   }
 
   private static int indexOfQuietly(Path file) {
@@ -141,16 +136,6 @@ class LogVerbTest {
   }
 
   private int run(String... arguments) {
-    return new CommandLine(new LogVerb())
-        .setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(err, true))
-        .setExecutionExceptionHandler(
-            (e, line, parsed) -> {
-              line.getErr().println(e.getMessage());
-              return e instanceof CannotRunException
-                  ? ExitStatus.CANNOT_RUN.status()
-                  : ExitStatus.FAULT.status();
-            })
-        .execute(arguments);
+    return SingleVerb.of(new LogVerb(), out, err).execute(arguments);
   }
 }

@@ -2,25 +2,20 @@ package io.registrar.cli.member;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpServer;
-import io.registrar.cli.CannotRunException;
-import io.registrar.cli.ExitStatus;
+import io.registrar.cli.SingleVerb;
+import io.registrar.cli.StubServers;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import picocli.CommandLine;
 
 /** Servers that answer as masters do, and a terminal to ask them from. */
 final class Masters implements AutoCloseable {
   final List<String> asked = Collections.synchronizedList(new ArrayList<>());
-  private final List<HttpServer> servers = new ArrayList<>();
+  private final StubServers servers = new StubServers();
   private final StringWriter out = new StringWriter();
 
   /** What a server answers, by method and path; {@code '} stands for a quotation mark. */
@@ -41,9 +36,7 @@ final class Masters implements AutoCloseable {
 
   /** Starts one; answers where it is. */
   String start(Answers answers) throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
+    return servers.start(
         "/",
         exchange -> {
           String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
@@ -58,25 +51,13 @@ final class Masters implements AutoCloseable {
           exchange.getResponseBody().write(bytes);
           exchange.close();
         });
-    server.start();
-    servers.add(server);
-    return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
   /** Runs a verb; answers its exit status. */
   int run(Object verb, String... arguments) {
     out.getBuffer().setLength(0);
-    return new CommandLine(verb)
-        .setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(out, true))
+    return SingleVerb.of(verb, out, out)
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setExecutionExceptionHandler(
-            (e, line, parsed) -> {
-              line.getErr().println(e.getMessage());
-              return e instanceof CannotRunException
-                  ? ExitStatus.CANNOT_RUN.status()
-                  : ExitStatus.FAULT.status();
-            })
         .execute(arguments);
   }
 
@@ -86,6 +67,6 @@ final class Masters implements AutoCloseable {
 
   @Override
   public void close() {
-    servers.forEach(server -> server.stop(0));
+    servers.close();
   }
 }

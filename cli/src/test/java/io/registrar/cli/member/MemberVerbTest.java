@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.SingleVerb;
+import io.registrar.cli.StubServers;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -23,13 +21,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** The verb against a server that answers as a master does. */
 class MemberVerbTest {
@@ -38,29 +35,21 @@ class MemberVerbTest {
   private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
   private final List<String> logins = Collections.synchronizedList(new ArrayList<>());
   private volatile String members = "{\"id\":3,\"role\":\"voter\",\"address\":\"h3:3\"}";
-  private HttpServer leader;
-  private HttpServer standby;
+  @AutoClose private final StubServers servers = new StubServers();
+  private String leader;
+  private String standby;
 
   @BeforeEach
   void start() throws IOException {
-    leader = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    leader.createContext("/members", this::answer);
-    leader.createContext("/silent", MemberVerbTest::beginToAnswer);
-    leader.start();
-    standby = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    standby.createContext(
-        "/",
-        exchange -> {
-          exchange.getResponseHeaders().set("Location", url(leader) + exchange.getRequestURI());
-          send(exchange, 307, "{\"error\":\"elsewhere\"}");
-        });
-    standby.start();
-  }
-
-  @AfterEach
-  void stop() {
-    leader.stop(0);
-    standby.stop(0);
+    leader = servers.start("/members", this::answer);
+    servers.addPath(leader, "/silent", MemberVerbTest::beginToAnswer);
+    standby =
+        servers.start(
+            "/",
+            exchange -> {
+              exchange.getResponseHeaders().set("Location", leader + exchange.getRequestURI());
+              send(exchange, 307, "{\"error\":\"elsewhere\"}");
+            });
   }
 
   private void answer(HttpExchange exchange) throws IOException {
@@ -180,7 +169,7 @@ class MemberVerbTest {
   void stalledResponseTimesOut() throws IOException {
     MasterClient client =
         new MasterClient(
-            List.of(URI.create(url(leader))),
+            List.of(URI.create(leader)),
             MasterAccess.open(List.of(), MasterAccess.Files.NONE, Map.of()),
             "status",
             Duration.ofSeconds(4));
@@ -200,28 +189,28 @@ class MemberVerbTest {
     String[] add = {"add", "4@h4:4", "--credential=" + credential};
     assertThat(run(standby, add)).isEqualTo(ExitStatus.OK.status());
     assertThat(logins).containsExactly("none");
-    String[] both = {"add", "4@h4:4", "--credential=" + credential, "--master=" + url(standby)};
+    String[] both = {"add", "4@h4:4", "--credential=" + credential, "--master=" + standby};
     assertThat(run(leader, both)).isEqualTo(ExitStatus.OK.status());
     assertThat(logins).containsExactly("none", "Basic YWxpY2U6YS1zZWNyZXQ=");
   }
 
   @Test
   void aMasterThatIsNotThereIsNamed() {
-    leader.stop(0);
+    servers.stop(leader);
     assertThat(run(leader, "list")).isEqualTo(ExitStatus.CANNOT_RUN.status());
     assertThat(err.toString()).contains("cannot be reached", "--master=URL");
   }
 
   @Test
   void firstReachableMasterIsUsed() {
-    standby.stop(0);
-    assertThat(run(leader, "promote", "4", "--master=" + url(standby)))
+    servers.stop(standby);
+    assertThat(run(leader, "promote", "4", "--master=" + standby))
         .isEqualTo(ExitStatus.OK.status());
     assertThat(asked).containsExactly("POST /members/4/promote?seconds=120");
-    leader.stop(0);
-    assertThat(run(leader, "list", "--master=" + url(standby)))
+    servers.stop(leader);
+    assertThat(run(leader, "list", "--master=" + standby))
         .isEqualTo(ExitStatus.CANNOT_RUN.status());
-    assertThat(err.toString()).contains(url(standby) + " or " + url(leader) + " cannot be reached");
+    assertThat(err.toString()).contains(standby + " or " + leader + " cannot be reached");
   }
 
   @Test
@@ -235,23 +224,9 @@ class MemberVerbTest {
     assertThat(asked).isEmpty();
   }
 
-  private int run(HttpServer master, String... arguments) {
+  private int run(String master, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.add("--master=" + url(master));
-    return new CommandLine(new MemberVerb())
-        .setOut(new PrintWriter(out, true))
-        .setErr(new PrintWriter(err, true))
-        .setExecutionExceptionHandler(
-            (e, line, parsed) -> {
-              line.getErr().println(e.getMessage());
-              return e instanceof CannotRunException
-                  ? ExitStatus.CANNOT_RUN.status()
-                  : ExitStatus.FAULT.status();
-            })
-        .execute(all.toArray(String[]::new));
-  }
-
-  private static String url(HttpServer server) {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    all.add("--master=" + master);
+    return SingleVerb.of(new MemberVerb(), out, err).execute(all.toArray(String[]::new));
   }
 }

@@ -3,17 +3,15 @@ package io.registrar.cli.member;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.StubServers;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -23,31 +21,26 @@ class UpgradeVerbTest {
   private final StringWriter out = new StringWriter();
   private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
   private volatile String answer = "";
-  private HttpServer master;
+  @AutoClose private final StubServers servers = new StubServers();
+  private String master;
 
   @BeforeEach
   void start() throws IOException {
-    master = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    master.createContext(
-        "/upgrade",
-        exchange -> {
-          asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-          byte[] body = answer.replace('\'', '"').getBytes(UTF_8);
-          exchange.sendResponseHeaders(200, body.length);
-          exchange.getResponseBody().write(body);
-          exchange.close();
-        });
-    master.start();
-  }
-
-  @AfterEach
-  void stop() {
-    master.stop(0);
+    master =
+        servers.start(
+            "/upgrade",
+            exchange -> {
+              asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+              byte[] body = answer.replace('\'', '"').getBytes(UTF_8);
+              exchange.sendResponseHeaders(200, body.length);
+              exchange.getResponseBody().write(body);
+              exchange.close();
+            });
   }
 
   private int run(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.add("--master=http://127.0.0.1:" + master.getAddress().getPort());
+    all.add("--master=" + master);
     return new CommandLine(new UpgradeVerb())
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(out, true))
