@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.record.Codec;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
-import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,12 +82,11 @@ class SlowDecodingTest {
         });
   }
 
-  private static void await(String what, BooleanSupplier condition) {
-    Deadline deadline = Deadline.after(Duration.ofSeconds(30));
-    while (!condition.getAsBoolean()) {
-      assertThat(deadline.hasPassed()).as("waited in vain until " + what).isFalse();
-      LockSupport.parkNanos(1_000_000);
-    }
+  private static void await(String what, Callable<Boolean> condition) {
+    Awaitility.await(what)
+        .pollInterval(Duration.ofMillis(1))
+        .atMost(Duration.ofSeconds(30))
+        .until(condition);
   }
 
   /** Texts such as {@code id=value}. */

@@ -2,6 +2,7 @@ package io.registrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.RemoveAgent;
@@ -15,9 +16,10 @@ import io.registrar.spi.RecordKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +28,8 @@ class WarmRegistryTest {
   private static final AgentInfo INFO = new AgentInfo("host-1", 5051, Map.of(), Map.of());
   private static final Principal ALICE = new Principal("alice");
   private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final ConditionFactory SOON =
+      await().pollInterval(Duration.ofMillis(1)).atMost(PATIENCE);
 
   private final FollowedStorage storage = new FollowedStorage();
   private WarmRegistry warm;
@@ -112,12 +116,7 @@ class WarmRegistryTest {
             Progress.NONE,
             PATIENCE)
         .run(first);
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    Throwable told = null;
-    while (told == null && System.nanoTime() < end) {
-      told = catchThrowable(warm::requireStillHere);
-      LockSupport.parkNanos(1_000_000);
-    }
+    Throwable told = SOON.until(() -> catchThrowable(warm::requireStillHere), Objects::nonNull);
     assertThat(told).isInstanceOf(RecoveryException.class).hasMessageContaining("--registry=new");
   }
 
@@ -130,11 +129,7 @@ class WarmRegistryTest {
   }
 
   private void awaitCopy(Predicate<Registry> wished) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    while (warm.latest().filter(wished).isEmpty()) {
-      assertThat(System.nanoTime() - end).as("waited: " + warm.latest()).isNegative();
-      LockSupport.parkNanos(1_000_000);
-    }
+    SOON.until(warm::latest, copy -> copy.filter(wished).isPresent());
   }
 
   private static Batch withAnotherHost(Batch batch) {

@@ -9,7 +9,6 @@ import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Storage;
-import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.Direction;
@@ -45,7 +44,8 @@ class CommitDuringTakeoverTest {
       StorageSession session = TestDatabase.lead(far);
       session.commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
       network.hold(held);
-      CompletableFuture<String> call = CompletableFuture.supplyAsync(() -> commit(session));
+      CompletableFuture<String> call =
+          CompletableFuture.supplyAsync(() -> TestDatabase.outcomeOf(session, "b", "2"));
       if (held == Direction.TO_CLIENT) {
         Deadline.after(TestDatabase.TIMEOUT)
             .await("the commit takes effect", () -> committed(database));
@@ -59,14 +59,6 @@ class CommitDuringTakeoverTest {
       assertThatThrownBy(() -> session.confirm(TestDatabase.TIMEOUT))
           .isInstanceOf(FencedException.class);
       return told;
-    }
-  }
-
-  private static String commit(StorageSession session) {
-    try {
-      return "version " + session.commit(TestDatabase.put("b", "2"), TestDatabase.TIMEOUT);
-    } catch (StorageException e) {
-      return e.getClass().getSimpleName();
     }
   }
 

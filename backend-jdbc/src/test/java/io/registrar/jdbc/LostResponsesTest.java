@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.Storage;
-import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
@@ -90,7 +89,7 @@ class LostResponsesTest {
         expected.put("kept", "after " + n);
         relay.holdRequestWith("straggler");
         Thread cutter = cutWhenAllIsKept(relay);
-        String told = outcome(session, "late " + n);
+        String told = TestDatabase.outcomeOf(session, "straggler", "late " + n);
         cutter.join();
         assertThat(told).as("it was sent again, round %s", n).isEqualTo("version " + (4 * n + 3));
         expected.put("straggler", "late " + n);
@@ -118,14 +117,5 @@ class LostResponsesTest {
             });
     cutter.start();
     return cutter;
-  }
-
-  private static String outcome(StorageSession session, String value) {
-    try {
-      return "version "
-          + session.commit(TestDatabase.put("straggler", value), TestDatabase.TIMEOUT);
-    } catch (StorageException e) {
-      return e.getClass().getSimpleName();
-    }
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Storage;
-import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
 import java.sql.Connection;
@@ -31,7 +30,8 @@ class PausedLockHolderTest {
       stopped.commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
       // All but the message with which a request ends: the server has done it, and waits.
       relay.holdEndOfRequestWith("unfinished");
-      CompletableFuture<String> call = CompletableFuture.supplyAsync(() -> commit(stopped));
+      CompletableFuture<String> call =
+          CompletableFuture.supplyAsync(() -> TestDatabase.outcomeOf(stopped, "unfinished", "1"));
       Deadline.after(TestDatabase.TIMEOUT)
           .await("the server holds the row", () -> relay.isHolding() && holdsTheRow(database));
 
@@ -59,14 +59,6 @@ class PausedLockHolderTest {
       session.commit(TestDatabase.put("a", "2"), TestDatabase.TIMEOUT);
       assertThat(TestDatabase.records(storage)).isEqualTo(Map.of("a", "2"));
       assertThatThrownBy(person::commit).isInstanceOf(SQLException.class);
-    }
-  }
-
-  private static String commit(StorageSession session) {
-    try {
-      return "version " + session.commit(TestDatabase.put("unfinished", "1"), TestDatabase.TIMEOUT);
-    } catch (StorageException e) {
-      return e.getClass().getSimpleName();
     }
   }
 

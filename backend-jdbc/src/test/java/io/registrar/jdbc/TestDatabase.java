@@ -81,6 +81,15 @@ public record TestDatabase(PostgresServer server, String name) {
         .build();
   }
 
+  /** Commits a record; answers {@code version N}, or the name of the failure. */
+  static String outcomeOf(StorageSession session, String id, String value) {
+    try {
+      return "version " + session.commit(put(id, value), TIMEOUT);
+    } catch (StorageException e) {
+      return e.getClass().getSimpleName();
+    }
+  }
+
   /** All records as text, by id. */
   public static Map<String, String> records(Storage storage) throws StorageException {
     Map<String, String> records = new TreeMap<>();

@@ -31,11 +31,7 @@ class ConcurrentReadTest {
 
   /** Records r0, r1 and so on, all with one value. */
   private static Batch.Builder records(int count, String value) {
-    Batch.Builder batch = Batch.of(Header.EMPTY);
-    for (int i = 0; i < count; i++) {
-      put(batch, "r" + i, value);
-    }
-    return batch;
+    return Registries.many("r", count, value.getBytes(StandardCharsets.UTF_8));
   }
 
   @Test

@@ -73,11 +73,7 @@ class JournalFeedTest {
   }
 
   private long putMany(int count) throws StorageException {
-    Batch.Builder batch = Batch.of(Header.EMPTY);
-    for (int i = 0; i < count; i++) {
-      batch.put(Registries.key(LONG + i), new byte[1]);
-    }
-    return session.commit(batch.build(), TIMEOUT);
+    return session.commit(Registries.many(LONG, count, new byte[1]).build(), TIMEOUT);
   }
 
   private void assertReaches(ChangeFeed feed, long version) throws StorageException {

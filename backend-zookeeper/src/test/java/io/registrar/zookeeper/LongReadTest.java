@@ -98,10 +98,6 @@ class LongReadTest {
   }
 
   private static Batch many(String prefix, int count, String value) {
-    Batch.Builder batch = Batch.of(Header.EMPTY);
-    for (int i = 0; i < count; i++) {
-      batch.put(Registries.key(prefix + i), value.getBytes(UTF_8));
-    }
-    return batch.build();
+    return Registries.many(prefix, count, value.getBytes(UTF_8)).build();
   }
 }

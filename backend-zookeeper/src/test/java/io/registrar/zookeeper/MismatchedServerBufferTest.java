@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.spi.Batch;
-import io.registrar.spi.Header;
 import io.registrar.spi.LimitExceededException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
@@ -24,11 +23,7 @@ class MismatchedServerBufferTest {
   private static final List<String> DEFAULT = List.of();
 
   private static Batch batchOf(long bytes) {
-    Batch.Builder batch = Batch.of(Header.EMPTY);
-    for (int i = 0; i < bytes / 101_000; i++) {
-      batch.put(Registries.key("r" + i), new byte[100_000]);
-    }
-    return batch.build();
+    return Registries.many("r", (int) (bytes / 101_000), new byte[100_000]).build();
   }
 
   private static Storage open(Quorum quorum) throws Exception {

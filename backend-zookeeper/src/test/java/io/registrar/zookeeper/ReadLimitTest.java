@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.zookeeper.EmbeddedServer;
-import io.registrar.spi.Batch;
-import io.registrar.spi.Header;
 import io.registrar.spi.Storage;
 import io.registrar.spi.UnavailableException;
 import java.nio.file.Path;
@@ -27,11 +25,8 @@ class ReadLimitTest {
 
   private Storage registryOf(int records) throws Exception {
     Storage storage = Registries.open("zk://" + server.connectString() + "/limit");
-    Batch.Builder batch = Batch.of(Header.EMPTY);
-    for (int i = 0; i < records; i++) {
-      batch.put(Registries.key("r" + i), new byte[1]);
-    }
-    Registries.lead(storage).commit(batch.build(), Registries.TIMEOUT);
+    Registries.lead(storage)
+        .commit(Registries.many("r", records, new byte[1]).build(), Registries.TIMEOUT);
     return storage;
   }
 

@@ -54,6 +54,15 @@ final class Registries {
         .build();
   }
 
+  /** Records whose ids are the prefix and 0, 1 and so on, all with one value. */
+  static Batch.Builder many(String prefix, int count, byte[] value) {
+    Batch.Builder batch = Batch.of(Header.EMPTY);
+    for (int i = 0; i < count; i++) {
+      batch.put(key(prefix + i), value);
+    }
+    return batch;
+  }
+
   static long commit(StorageSession session, String id, String value) throws StorageException {
     return session.commit(put(id, value), TIMEOUT);
   }

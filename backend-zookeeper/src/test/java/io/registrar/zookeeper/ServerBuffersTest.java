@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.fixture.zookeeper.StandaloneServer;
 import io.registrar.spi.Batch;
-import io.registrar.spi.Header;
 import io.registrar.spi.LimitExceededException;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
@@ -39,11 +38,7 @@ class ServerBuffersTest {
   }
 
   private static Batch batchOf(int bytes) {
-    Batch.Builder batch = Batch.of(Header.EMPTY);
-    for (int i = 0; i < bytes / 100_000; i++) {
-      batch.put(Registries.key("r" + i), new byte[100_000]);
-    }
-    return batch.build();
+    return Registries.many("r", bytes / 100_000, new byte[100_000]).build();
   }
 
   /** Asks the listed servers whether such a commit may go. */

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.AppenderBase;
+import io.registrar.CapturedLog;
 import io.registrar.Principal;
 import io.registrar.Progress;
 import io.registrar.Registrar;
@@ -18,11 +15,9 @@ import io.registrar.operation.NoteDecision;
 import io.registrar.spi.CommitUnknownException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** What becomes of an elector while an outcome's callback holds up all later ones. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -57,22 +51,9 @@ class BlockedCallbackTest {
   @Tag("slow")
   @Test
   void itShowsInHealthAndInTheLogUntilItReturns() {
-    List<String> stacks = new CopyOnWriteArrayList<>();
-    var appender =
-        new AppenderBase<ILoggingEvent>() {
-          @Override
-          protected void append(ILoggingEvent event) {
-            stacks.add(ThrowableProxyUtil.asString(event.getThrowableProxy()));
-          }
-        };
-    Logger log = (Logger) LoggerFactory.getLogger(Callbacks.class);
-    appender.start();
-    log.addAppender(appender);
-    try {
+    try (var log = new CapturedLog(Callbacks.class.getName())) {
       inCallback(this::blockUntilReleased);
-      await().atMost(PATIENCE).until(() -> stacks.toString().contains("blockUntilReleased"));
-    } finally {
-      log.detachAppender(appender);
+      await().atMost(PATIENCE).until(() -> log.stacks().contains("blockUntilReleased"));
     }
     assertThat(elector.health().state()).isEqualTo(LeaderHealth.State.LEADING);
     assertThat(elector.health().explanation()).contains("callback", "registrar-outcomes");

@@ -3,17 +3,12 @@ package io.registrar.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.AppenderBase;
+import io.registrar.CapturedLog;
 import io.registrar.Registrar;
 import io.registrar.RegistryEdit;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.slf4j.LoggerFactory;
 
 /** What becomes of an elector while an operation does not return. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -41,18 +35,8 @@ class BlockedLeaderTest {
 
   @Test
   void itShowsInHealthAndInTheLogUntilItReturns() throws Exception {
-    List<String> stacks = new CopyOnWriteArrayList<>();
-    var appender =
-        new AppenderBase<ILoggingEvent>() {
-          @Override
-          protected void append(ILoggingEvent event) {
-            stacks.add(ThrowableProxyUtil.asString(event.getThrowableProxy()));
-          }
-        };
-    Logger log = (Logger) LoggerFactory.getLogger("io.registrar.internal.commit");
-    appender.start();
-    log.addAppender(appender);
-    try (var elector = inMemory().options(it -> it.storeTimeout(SHORT)).start()) {
+    try (var log = new CapturedLog("io.registrar.internal.commit");
+        var elector = inMemory().options(it -> it.storeTimeout(SHORT)).start()) {
       Registrar registrar = elector.awaitLead(PATIENCE);
       var caller = new FutureTask<>(() -> registrar.applyAndWait(this::blockForACaller));
       new Thread(caller, "caller").start();
@@ -61,11 +45,9 @@ class BlockedLeaderTest {
       release.release();
 
       assertThat(explanation).contains("an operation has not returned for more than 1secs");
-      assertThat(stacks.toString()).contains("blockForACaller");
+      assertThat(log.stacks()).contains("blockForACaller");
       assertThat(caller.get().result()).isTrue();
       await().atMost(PATIENCE).until(() -> elector.health().explanation().isEmpty());
-    } finally {
-      log.detachAppender(appender);
     }
   }
 

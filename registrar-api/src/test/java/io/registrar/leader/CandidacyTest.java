@@ -3,6 +3,7 @@ package io.registrar.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.ClaimingStorage;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
@@ -19,9 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,12 +66,7 @@ class CandidacyTest {
   }
 
   private static Storage durable(Storage storage) {
-    return new ForwardingStorage(storage) {
-      @Override
-      public Set<Capability> capabilities() {
-        return EnumSet.of(Capability.DURABLE, Capability.ELECTION, Capability.SHARED);
-      }
-    };
+    return new ClaimingStorage(storage, Capability.DURABLE, Capability.ELECTION, Capability.SHARED);
   }
 
   /** Its election needs twelve seconds in one campaign, as one that waits for slow disks. */

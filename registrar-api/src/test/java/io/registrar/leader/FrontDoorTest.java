@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.ClaimingStorage;
 import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.RecoveryException;
@@ -24,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,12 +49,7 @@ class FrontDoorTest {
   }
 
   private static Storage durable() {
-    return new ForwardingStorage(new InMemoryStorage()) {
-      @Override
-      public Set<Capability> capabilities() {
-        return Set.of(Capability.DURABLE);
-      }
-    };
+    return new ClaimingStorage(new InMemoryStorage(), Capability.DURABLE);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.registrar.leader;
 
+import io.registrar.ClaimingStorage;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeEvent;
@@ -10,30 +11,22 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
-import io.registrar.testing.ForwardingStorage;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A storage that cannot replay its commits. It counts the reads of all its records. */
-class PolledStorage extends ForwardingStorage implements HeadLookup {
+class PolledStorage extends ClaimingStorage implements HeadLookup {
   final AtomicInteger fullReads = new AtomicInteger();
 
   /** Where reads go; a test replaces it to roll the storage back. */
   volatile Storage source;
 
   PolledStorage(Storage delegate) {
-    super(delegate);
+    super(delegate, Capability.SHARED, Capability.ELECTION);
     source = delegate;
-  }
-
-  @Override
-  public Set<Capability> capabilities() {
-    return EnumSet.of(Capability.SHARED, Capability.ELECTION);
   }
 
   @Override

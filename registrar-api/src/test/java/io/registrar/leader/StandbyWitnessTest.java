@@ -3,6 +3,7 @@ package io.registrar.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.ClaimingStorage;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
@@ -14,14 +15,11 @@ import io.registrar.record.MasterInfo;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Storage;
-import io.registrar.testing.ForwardingStorage;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -91,11 +89,6 @@ class StandbyWitnessTest {
   }
 
   private static Storage durable(Storage storage, Capability ability) {
-    return new ForwardingStorage(storage) {
-      @Override
-      public Set<Capability> capabilities() {
-        return EnumSet.of(Capability.DURABLE, Capability.ELECTION, ability);
-      }
-    };
+    return new ClaimingStorage(storage, Capability.DURABLE, Capability.ELECTION, ability);
   }
 }

@@ -3,6 +3,7 @@ package io.registrar.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.ClaimingStorage;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.leader.internal.ElectorView;
@@ -11,7 +12,6 @@ import io.registrar.record.Codec;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.spi.Candidate;
-import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -20,7 +20,6 @@ import io.registrar.testing.ForwardingStorage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -102,14 +101,7 @@ class StayingUpTest {
             return quick.codec().encode(value, previous);
           }
         };
-    StorageSource withoutElection =
-        () ->
-            new ForwardingStorage(memory.open()) {
-              @Override
-              public Set<Capability> capabilities() {
-                return Set.of();
-              }
-            };
+    StorageSource withoutElection = () -> new ClaimingStorage(memory.open());
     try (LeaderElector elector =
         limited(withoutElection).types(RecordType.of("text", slow, it -> it)).start()) {
       elector.awaitLead(LONG);

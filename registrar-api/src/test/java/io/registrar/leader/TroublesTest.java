@@ -3,9 +3,8 @@ package io.registrar.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
+import io.registrar.CapturedLog;
+import io.registrar.ClaimingStorage;
 import io.registrar.Registrar;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.UpdateWeights;
@@ -26,9 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +34,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
 
 /** The real threads report what {@code StandingTest} takes for granted. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -57,11 +52,8 @@ class TroublesTest {
   }
 
   private Storage open() throws StorageException {
-    return new ForwardingStorage(memory.open()) {
-      @Override
-      public Set<Capability> capabilities() {
-        return Set.of(Capability.DURABLE, Capability.ELECTION, Capability.CHANGES);
-      }
+    return new ClaimingStorage(
+        memory.open(), Capability.DURABLE, Capability.ELECTION, Capability.CHANGES) {
 
       @Override
       public Snapshot read(Duration timeout) throws StorageException {
@@ -270,30 +262,12 @@ class TroublesTest {
 
   @Test
   void aSharedStorageWithoutAnElectionIsWarnedOfAtTheStart() throws Exception {
-    Queue<String> said = new ConcurrentLinkedQueue<>();
-    AppenderBase<ILoggingEvent> listener =
-        new AppenderBase<>() {
-          @Override
-          protected void append(ILoggingEvent event) {
-            said.add(event.getLevel() + " " + event.getFormattedMessage());
-          }
-        };
-    listener.start();
-    Logger log = (Logger) LoggerFactory.getLogger(ElectorLoop.class);
-    log.addAppender(listener);
-    StorageSource shared =
-        () ->
-            new ForwardingStorage(memory.open()) {
-              @Override
-              public Set<Capability> capabilities() {
-                return Set.of(Capability.SHARED);
-              }
-            };
-    try (var master = LeaderElector.on("memory", work, shared).start()) {
+    StorageSource shared = () -> new ClaimingStorage(memory.open(), Capability.SHARED);
+    try (var log = new CapturedLog(ElectorLoop.class.getName());
+        var master = LeaderElector.on("memory", work, shared).start()) {
       master.awaitLead(LONG);
-      assertThat(said).anyMatch(line -> line.matches("WARN .*has no election.*only one master.*"));
-    } finally {
-      log.detachAppender(listener);
+      assertThat(log.lines())
+          .anyMatch(line -> line.matches("WARN .*has no election.*only one master.*"));
     }
   }
 

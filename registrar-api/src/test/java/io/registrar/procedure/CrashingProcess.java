@@ -1,5 +1,6 @@
 package io.registrar.procedure;
 
+import io.registrar.ClaimingStorage;
 import io.registrar.procedure.Step.Fault;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
@@ -11,10 +12,8 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.testing.ForwardingSession;
-import io.registrar.testing.ForwardingStorage;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /** A master or a command, whose storage calls are counted until its step's fault strikes. */
 final class CrashingProcess {
@@ -60,11 +59,7 @@ final class CrashingProcess {
   }
 
   Storage open(Place place) {
-    return new ForwardingStorage(place.engine()) {
-      @Override
-      public Set<Capability> capabilities() {
-        return Set.of(Capability.DURABLE, Capability.SHARED);
-      }
+    return new ClaimingStorage(place.engine(), Capability.DURABLE, Capability.SHARED) {
 
       @Override
       public Snapshot read(Duration timeout) throws StorageException {

@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonParser;
@@ -17,6 +14,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.datatype.jsr310.ser.LocalDateSerializer;
+import io.registrar.CapturedLog;
 import io.registrar.RequestKey;
 import io.registrar.spi.StoredRecord;
 import io.registrar.testing.TestRegistrar;
@@ -26,7 +24,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class JsonModulesTest {
   /** Jackson cannot construct it unaided, like a data class of Kotlin. */
@@ -132,24 +129,17 @@ class JsonModulesTest {
   void aCustomisedTimeModuleHasNoEffectAndGetsAWarning() {
     JavaTimeModule custom = new JavaTimeModule();
     custom.addSerializer(new LocalDateSerializer(DateTimeFormatter.BASIC_ISO_DATE));
-    Logger logger = (Logger) LoggerFactory.getLogger(JsonCodec.class);
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    logger.addAppender(lines);
-    try {
+    try (var log = new CapturedLog(JsonCodec.class.getName())) {
       JsonCodec<Day> codec = JsonCodec.of(Day.class).withModules(custom, new SimpleModule("other"));
 
       assertThat(codec.encode(new Day(LocalDate.of(2026, 1, 2)), null))
           .asString(UTF_8)
           .contains("2026-01-02");
-    } finally {
-      logger.detachAppender(lines);
+      assertThat(log.lines())
+          .singleElement()
+          .asString()
+          .contains("jsr310", "has no effect", "SimpleModule");
     }
-    assertThat(lines.list)
-        .map(ILoggingEvent::getFormattedMessage)
-        .singleElement()
-        .asString()
-        .contains("jsr310", "has no effect", "SimpleModule");
   }
 
   @Test

@@ -149,7 +149,7 @@ class EnsembleTest {
     assertThat(known).contains(leader);
   }
 
-  private static void awaitVote(LogStorage member) throws Exception {
+  static void awaitVote(LogStorage member) throws Exception {
     assertThat(member.log().awaitStatus(it -> it.votes(), CALL.toNanos()).votes()).isTrue();
   }
 

@@ -22,6 +22,7 @@ import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
+import io.registrar.tck.fault.FileDamage;
 import io.registrar.tck.fault.internal.FreePorts;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -91,11 +92,7 @@ class FirstLeadTest {
   @Test
   void aCopyOfItsDirectoryIsAnotherLog() throws Exception {
     restore(1);
-    try (Stream<Path> files = Files.walk(work(1))) {
-      for (Path file : files.toList()) {
-        Files.copy(file, work(2).resolve(work(1).relativize(file)));
-      }
-    }
+    FileDamage.copyTree(work(1), work(2));
     LogStorage copy =
         open(settings(2, Map.of("log_listen", addresses.get(1), "log_members", members())));
     listed(3);

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import static io.registrar.log.registry.EnsembleTest.awaitVote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -162,10 +163,6 @@ class RegistryClientTest {
   private LogStorage reopened(int id) throws StorageException {
     members.get(id - 1).close();
     return open(id);
-  }
-
-  private static void awaitVote(LogStorage member) throws Exception {
-    assertThat(member.log().awaitStatus(it -> it.votes(), CALL.toNanos()).votes()).isTrue();
   }
 
   private static ChangeEvent.Committed committed(ChangeFeed feed) throws StorageException {

@@ -2,9 +2,7 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.registrar.log.LogCapture;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.Bytes;
@@ -20,7 +18,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** To whom member 1 hands over when its disk stays behind, if to anybody. */
 @Timeout(240)
@@ -90,16 +87,10 @@ class SlowDiskSuccessorTest {
     MemberReports reports = new MemberReports(log, id -> Optional.of("http://m" + id.value()));
     LeadershipTransfer transfer =
         new LeadershipTransfer(new MemberId(1), List::of, (a, b) -> {}, any -> true);
-    Logger logger = (Logger) LoggerFactory.getLogger(SlowDiskHandOver.class);
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    logger.addAppender(lines);
-    try {
+    try (LogCapture said = new LogCapture(SlowDiskHandOver.class.getName())) {
       new SlowDiskHandOver(log, reports, transfer, id -> false).check();
-    } finally {
-      logger.detachAppender(lines);
+      return List.copyOf(said.lines);
     }
-    return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
 
   private static LogMember behind(LogMember real, boolean behind) {

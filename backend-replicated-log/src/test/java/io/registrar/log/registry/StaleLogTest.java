@@ -3,9 +3,6 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.registrar.MovedRegistry;
 import io.registrar.Principal;
 import io.registrar.Progress;
@@ -14,6 +11,7 @@ import io.registrar.RegistrarOptions;
 import io.registrar.RegistryImport;
 import io.registrar.RegistryMove;
 import io.registrar.RegistryOrigin;
+import io.registrar.log.LogCapture;
 import io.registrar.log.internal.runtime.SurvivingLog;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.memory.InMemoryStorage;
@@ -35,15 +33,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Member 1 has a new log of its own, and member 2 still has the old log of three. */
 @Tag("slow")
@@ -56,16 +53,7 @@ class StaleLogTest {
   private final ReplicatedLogStorageProvider provider = new ReplicatedLogStorageProvider();
   private final List<String> addresses = new ArrayList<>();
   private final List<LogStorage> opened = new ArrayList<>();
-  private final List<String> warnings = new CopyOnWriteArrayList<>();
-  private final Logger notices =
-      (Logger) LoggerFactory.getLogger("io.registrar.log.internal.runtime.NoticeLog");
-  private final AppenderBase<ILoggingEvent> appender =
-      new AppenderBase<>() {
-        @Override
-        protected void append(ILoggingEvent event) {
-          warnings.add(event.getFormattedMessage());
-        }
-      };
+  @AutoClose private LogCapture notices;
 
   @BeforeEach
   void foundTheOldLog() throws Exception {
@@ -73,13 +61,11 @@ class StaleLogTest {
     List<LogStorage> old = List.of(listed("old-1", 1), listed("old-2", 2), listed("old-3", 3));
     EnsembleTest.put(EnsembleTest.lead(old.get(1)), "old", "1");
     old.forEach(LogStorage::close);
-    appender.start();
-    notices.addAppender(appender);
+    notices = new LogCapture("io.registrar.log.internal.runtime.NoticeLog");
   }
 
   @AfterEach
   void close() {
-    notices.detachAppender(appender);
     opened.forEach(LogStorage::close);
   }
 
@@ -90,7 +76,7 @@ class StaleLogTest {
     listed("old-2", 2);
     assertGoesOn(moved, "a2");
     moved.close();
-    warnings.clear();
+    notices.lines.clear();
     assertGoesOn(listed("new", 1), "a3");
   }
 
@@ -130,7 +116,8 @@ class StaleLogTest {
 
   private void assertGoesOn(LogStorage storage, String agent) throws Exception {
     Deadline.after(CALL)
-        .await("it warns", () -> warnings.toString().contains("member 2 belongs to another log"));
+        .await(
+            "it warns", () -> notices.lines.toString().contains("member 2 belongs to another log"));
     assertThat(storage.warnings()).anyMatch(it -> it.startsWith("member 2 runs with another log"));
     try (Registrar registrar = recover(storage)) {
       admit(registrar, agent);

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import static io.registrar.log.registry.EnsembleTest.awaitVote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -150,10 +151,6 @@ class StoppedMemberTest {
   private static String lastWords(LogStorage member) throws Exception {
     ReplicaStatus status = member.log().awaitStatus(it -> it.stopped().isPresent(), CALL.toNanos());
     return ReplicaReadiness.describe(status, OptionSpelling.FLAGS);
-  }
-
-  private static void awaitVote(LogStorage member) throws Exception {
-    assertThat(member.log().awaitStatus(ReplicaStatus::votes, CALL.toNanos()).votes()).isTrue();
   }
 
   /** Answers where it is now. */

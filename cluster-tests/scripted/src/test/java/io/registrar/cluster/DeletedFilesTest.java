@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.Registrar;
 import io.registrar.fixture.process.Ports;
 import io.registrar.leader.LeaderElector;
+import io.registrar.tck.fault.FileDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,10 +62,8 @@ class DeletedFilesTest {
   }
 
   private static void deleteFilesIn(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Files.delete(file);
-      }
+    for (Path file : FileDamage.filesBelow(directory)) {
+      Files.delete(file);
     }
   }
 }

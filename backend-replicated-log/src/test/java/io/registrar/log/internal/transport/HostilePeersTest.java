@@ -5,6 +5,7 @@ import static io.registrar.log.internal.transport.TestPeer.bytes;
 import static io.registrar.log.internal.transport.TestPeer.options;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.log.LogCapture;
 import io.registrar.log.net.Security;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.tck.fault.Deadline;
@@ -53,7 +54,7 @@ class HostilePeersTest {
     port = one.address();
     exchange();
     before = usedHeap();
-    log = new LogCapture();
+    log = new LogCapture("");
   }
 
   /** Nothing is noticed as silent, so that a frame that is missing has another cause. */

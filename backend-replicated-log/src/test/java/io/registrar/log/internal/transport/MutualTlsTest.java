@@ -6,12 +6,10 @@ import static io.registrar.log.internal.transport.TestPeer.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.fixture.tls.CertificateAuthority.Issued;
 import io.registrar.internal.TlsMaterial;
+import io.registrar.log.LogCapture;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.net.Security;
 import io.registrar.log.paxos.Incarnation;
@@ -30,12 +28,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Members that prove who they are, and those that cannot. */
 @Tag("slow")
@@ -99,32 +95,25 @@ class MutualTlsTest {
   void rejectedCertificateIsLoggedByItsOwner() throws Exception {
     Instant longAgo = Instant.now().minus(Duration.ofDays(40));
     Security.MutualTls expired = tls(ours.issue("late", "CN=late", longAgo, "member-2"));
-    Logger logger = (Logger) LoggerFactory.getLogger("io.registrar.log.net");
     Security.MutualTls foreign =
         new Security.MutualTls(
             secondOfOthers.certificate(), secondOfOthers.key(), first.authority());
     for (Security.MutualTls wrong : List.of(expired, foreign)) {
       for (boolean dials : new boolean[] {true, false}) {
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.list = new CopyOnWriteArrayList<>();
-        lines.start();
-        logger.addAppender(lines);
-        try (TestPeer one = start(1, first);
+        try (LogCapture log = new LogCapture("io.registrar.log.net");
+            TestPeer one = start(1, first);
             TestPeer two = start(2, wrong)) {
           (dials ? two : one).knows(dials ? one : two);
           Deadline.after(LONG)
               .await(
-                  wrong.certificate() + " is named: " + lines.list,
+                  wrong.certificate() + " is named: " + log.lines,
                   () ->
-                      lines.list.stream()
-                          .map(ILoggingEvent::getFormattedMessage)
+                      log.lines.stream()
                           .anyMatch(
                               line ->
                                   line.contains("rejects this member's certificate")
                                       && line.contains(wrong.certificate().toString())
                                       && line.contains("IT HAS EXPIRED") == (wrong == expired)));
-        } finally {
-          logger.detachAppender(lines);
         }
       }
     }

@@ -1,4 +1,4 @@
-package io.registrar.log.internal.transport;
+package io.registrar.log;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -9,12 +9,13 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import org.slf4j.LoggerFactory;
 
-/** Keeps what is written to either log: ours, and the JDK's. */
-final class LogCapture extends Handler implements AutoCloseable {
-  final Queue<String> lines = new ConcurrentLinkedQueue<>();
-  final Queue<String> stacks = new ConcurrentLinkedQueue<>();
+/** Keeps what is written to either log, ours and the JDK's, until it is closed. */
+public final class LogCapture extends Handler implements AutoCloseable {
+  public final Queue<String> lines = new ConcurrentLinkedQueue<>();
+  public final Queue<String> stacks = new ConcurrentLinkedQueue<>();
 
-  private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+  private final Logger ours;
+  private final java.util.logging.Logger jdks;
   private final AppenderBase<ILoggingEvent> appender =
       new AppenderBase<>() {
         @Override
@@ -33,11 +34,14 @@ final class LogCapture extends Handler implements AutoCloseable {
         }
       };
 
-  LogCapture() {
-    appender.setContext(root.getLoggerContext());
+  /** Listens to this logger and those below it; to all, if the name is empty. */
+  public LogCapture(String name) {
+    ours = (Logger) LoggerFactory.getLogger(name.isEmpty() ? Logger.ROOT_LOGGER_NAME : name);
+    jdks = java.util.logging.Logger.getLogger(name);
+    appender.setContext(ours.getLoggerContext());
     appender.start();
-    root.addAppender(appender);
-    java.util.logging.Logger.getLogger("").addHandler(this);
+    ours.addAppender(appender);
+    jdks.addHandler(this);
   }
 
   @Override
@@ -53,8 +57,8 @@ final class LogCapture extends Handler implements AutoCloseable {
 
   @Override
   public void close() {
-    java.util.logging.Logger.getLogger("").removeHandler(this);
-    root.detachAppender(appender);
+    jdks.removeHandler(this);
+    ours.detachAppender(appender);
     appender.stop();
   }
 }
