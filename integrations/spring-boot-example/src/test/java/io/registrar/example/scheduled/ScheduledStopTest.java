@@ -116,7 +116,7 @@ class ScheduledStopTest {
       Registrar term = termOf(context);
       Runnable end = how.equals("stop") ? context::stop : context::close;
       end.run();
-      assertThat(term.hasTerminated()).isTrue();
+      assertThat(isOver(term)).isTrue();
       assertThat(lastWrite).succeedsWithin(ofMinutes(1)).isEqualTo(true);
       assertThat(term.registry().records().stored("registrar-lock")).isEmpty();
     }
@@ -148,7 +148,7 @@ class ScheduledStopTest {
     var term = new CompletableFuture<Registrar>();
     var termWasOver = new CompletableFuture<Boolean>();
     Consumer<GenericApplicationContext> beans =
-        part(phase, () -> termWasOver.complete(term.join().hasTerminated()))
+        part(phase, () -> termWasOver.complete(isOver(term.join())))
             .andThen(part(DEFAULT_PHASE - 1, () -> told.completeOnTimeout(true, 1, SECONDS)))
             .andThen(it -> it.registerBean(LeaderListener.class, () -> registrar -> {}));
     try (var context = start(beans, web, "--spring.lifecycle.timeout-per-shutdown-phase=10ms")) {
@@ -163,7 +163,7 @@ class ScheduledStopTest {
   @Test
   void withoutARunTheTermEndsBeforeAnyLaterPhase() {
     var term = new CompletableFuture<Registrar>();
-    Runnable look = () -> told.complete(term.join().hasTerminated());
+    Runnable look = () -> told.complete(isOver(term.join()));
     try (var context = start(part(DEFAULT_PHASE - 1, look), NO_WEB)) {
       term.complete(termOf(context));
     }
@@ -205,6 +205,13 @@ class ScheduledStopTest {
 
   private static Optional<SimpleLock> lock(LockProvider locks, String name) {
     return locks.lock(new LockConfiguration(Instant.now(), name, ofMinutes(10), ZERO));
+  }
+
+  /**
+   * A closed registrar refuses at once, whereas its {@code hasTerminated} follows a little later.
+   */
+  private static boolean isOver(Registrar term) {
+    return term.apply(edit -> true).handle((outcome, refusal) -> refusal != null).join();
   }
 
   private static Registrar termOf(ConfigurableApplicationContext context) {
