@@ -32,6 +32,12 @@ final class LogCompactor implements AutoCloseable {
   /** A snapshot of a log that was only filled frees nothing, and hides that nobody has led it. */
   private static final int FILLING_FACTOR = 8;
 
+  /**
+   * A member that catches up fetches the snapshots too. If they doubled the writes, a link that
+   * carries twice the writes would never gain on them.
+   */
+  private static final int CATCH_UP_FACTOR = 2;
+
   private static final long POLL_MILLIS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -74,7 +80,8 @@ final class LogCompactor implements AutoCloseable {
   }
 
   private boolean isDue() {
-    long worthwhile = Math.max(MIN_TAIL_BYTES, stateMachine.bytes());
+    int factor = log.feedsALaggard() ? CATCH_UP_FACTOR : 1;
+    long worthwhile = Math.max(MIN_TAIL_BYTES, factor * stateMachine.bytes());
     return mayWrite(epoch)
         && stateMachine.tailBytes() > (stateMachine.wasLed() ? 1 : FILLING_FACTOR) * worthwhile;
   }

@@ -219,6 +219,16 @@ public final class Replica {
     return context.observations.all();
   }
 
+  /** Whether a peer is fetching from here, and has more than one reply to go. */
+  public boolean feedsALaggard() {
+    return roles.catchUpSender.isAnyFarBehind();
+  }
+
+  /** The peers that catch up so slowly that they keep this replica from truncating. */
+  public List<MemberId> holdingBack() {
+    return roles.catchUpSender.holdingBack();
+  }
+
   /** The recently heard learners (non-voting replicas), each with its last learned position. */
   public SortedMap<Member, Position> learners() {
     return roles.replacement.learners();

@@ -48,7 +48,7 @@ final class ReplicaRoles implements MessageHandler {
     this.memberJoin = new MemberJoin(context, acceptor, bootstrap);
     this.statusGossip = new StatusGossip(context, bootstrap, learner);
     this.proposals = new ProposalQueue(context);
-    this.coordinator = new Coordinator(context, proposals, acceptor, learner);
+    this.coordinator = new Coordinator(context, proposals, acceptor, learner, catchUpSender);
     this.replacement = new MemberReplacement(context, coordinator);
     this.identityCheck = new LeaderIdentityCheck(context, acceptor);
     this.reads = new QuorumReads(context, proposals, learner);

@@ -82,7 +82,13 @@ public interface LogMember extends AutoCloseable {
   /** Whether this member leads, and a majority of the others has for a while had faster disks. */
   boolean diskStaysBehind();
 
-  /** Names this member's disk and its links, if they are nearly too slow for the timeouts. */
+  /** Whether a member that is far behind is catching up from this one. */
+  boolean feedsALaggard();
+
+  /**
+   * Names this member's disk and its links, if they are nearly too slow for the timeouts, and the
+   * members that hold its log back.
+   */
   List<String> slowParts();
 
   /** A file that this member needs, and that somebody has deleted. May block. */

@@ -137,6 +137,7 @@ public final class LogNode implements Peers, AutoCloseable {
               options.pace(),
               loop.metrics().disk(),
               () -> links(network),
+              () -> loop.metrics().peers().holdingBack(),
               spelling);
       if (network instanceof SocketPeerNetwork sockets) {
         periodicTasks.add(slowParts);

@@ -7,6 +7,7 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,12 +22,23 @@ import java.util.TreeSet;
  * @param lags how many positions each other voter or learner was last seen behind this replica's
  *     chosen position
  * @param behind those not known to support the newest protocol version
+ * @param feedsALaggard see {@link Replica#feedsALaggard}
+ * @param holdingBack see {@link Replica#holdingBack}
  */
 public record PeerMetrics(
-    Ballot promised, SortedMap<MemberId, Long> lags, SortedSet<MemberId> behind) {
+    Ballot promised,
+    SortedMap<MemberId, Long> lags,
+    SortedSet<MemberId> behind,
+    boolean feedsALaggard,
+    List<MemberId> holdingBack) {
   /** The view of a replica that has observed no peers. */
   static final PeerMetrics NONE =
-      new PeerMetrics(Ballot.NONE, Collections.emptySortedMap(), Collections.emptySortedSet());
+      new PeerMetrics(
+          Ballot.NONE,
+          Collections.emptySortedMap(),
+          Collections.emptySortedSet(),
+          false,
+          List.of());
 
   static PeerMetrics of(Replica replica) {
     Ballot promised = Ballot.NONE;
@@ -59,7 +71,9 @@ public record PeerMetrics(
     return new PeerMetrics(
         promised,
         Collections.unmodifiableSortedMap(lags),
-        Collections.unmodifiableSortedSet(behind));
+        Collections.unmodifiableSortedSet(behind),
+        replica.feedsALaggard(),
+        replica.holdingBack());
   }
 
   private static Set<MemberId> voters(Membership membership) {

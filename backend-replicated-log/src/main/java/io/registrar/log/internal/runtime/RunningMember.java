@@ -125,6 +125,11 @@ public final class RunningMember implements LogMember {
   }
 
   @Override
+  public boolean feedsALaggard() {
+    return loop.metrics().peers().feedsALaggard();
+  }
+
+  @Override
   public List<String> slowParts() {
     return node.slowParts();
   }

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Names this member's disk and links when they come near the limits within which the log keeps its
- * leader. Run each second, it also logs them, once a minute each. Thread-safe.
+ * leader, and the members that hold its log back. Run each second, it also logs them, once a minute
+ * each. Thread-safe.
  */
 final class SlowParts implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(SlowParts.class);
@@ -29,6 +30,7 @@ final class SlowParts implements Runnable {
   private final Duration election;
   private final DiskDelay disk;
   private final Supplier<Map<MemberId, PeerState>> links;
+  private final Supplier<List<MemberId>> holdingBack;
   private final String timeoutOption;
 
   SlowParts(
@@ -36,11 +38,13 @@ final class SlowParts implements Runnable {
       Pace pace,
       DiskDelay disk,
       Supplier<Map<MemberId, PeerState>> links,
+      Supplier<List<MemberId>> holdingBack,
       UnaryOperator<String> spelling) {
     this.self = self;
     this.election = pace.election();
     this.disk = disk;
     this.links = links;
+    this.holdingBack = holdingBack;
     this.timeoutOption = spelling.apply("log_election_timeout");
   }
 
@@ -50,12 +54,12 @@ final class SlowParts implements Runnable {
 
   @Override
   public void run() {
-    find().forEach((member, warning) -> log.warn(member, "{}", warning));
+    find().forEach((part, warning) -> log.warn(part, "{}", warning));
   }
 
   /** The disk is listed under this member's id, and a link under that of its other end. */
-  private Map<MemberId, String> find() {
-    Map<MemberId, String> slow = new LinkedHashMap<>();
+  private Map<Object, String> find() {
+    Map<Object, String> slow = new LinkedHashMap<>();
     Duration write = disk.longest(System.nanoTime());
     if (write.compareTo(election) >= 0) {
       slow.put(
@@ -76,7 +80,17 @@ final class SlowParts implements Runnable {
                 slow.put(peer, thin(peer, link.queueTime()));
               }
             });
+    holdingBack.get().forEach(peer -> slow.put(lagging(peer), lagging(peer)));
     return slow;
+  }
+
+  private String lagging(MemberId peer) {
+    return "member "
+        + peer.value()
+        + " catches up so slowly that it holds back the log of member "
+        + self.value()
+        + ", and must begin again from a snapshot if it falls further behind; check its disk, and"
+        + " that its link carries twice the writes";
   }
 
   private String distant(MemberId peer, Duration roundTrip) {

@@ -6,7 +6,9 @@ import io.registrar.log.internal.transport.PeerState;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,8 +19,10 @@ class SlowPartsTest {
 
   private final DiskDelay disk = new DiskDelay();
   private final Map<MemberId, PeerState> links = new HashMap<>();
+  private final List<MemberId> holdingBack = new ArrayList<>();
   private final SlowParts parts =
-      new SlowParts(new MemberId(1), Pace.DEFAULT, disk, () -> links, name -> "--" + name);
+      new SlowParts(
+          new MemberId(1), Pace.DEFAULT, disk, () -> links, () -> holdingBack, name -> "--" + name);
 
   @Test
   void aWriteThatHangsIsNamedBeforeItEnds() {
@@ -52,6 +56,16 @@ class SlowPartsTest {
         .anySatisfy(
             it -> assertThat(it).contains("and member 2", "0.4 s", "--log_election_timeout"))
         .anySatisfy(it -> assertThat(it).contains("and member 3", "2.5 s", "bandwidth"));
+  }
+
+  @Test
+  void aMemberThatHoldsTheLogBackIsNamedBesideItsLink() {
+    links.put(new MemberId(3), link(1, 2_500));
+    holdingBack.add(new MemberId(3));
+
+    assertThat(parts.describe())
+        .hasSize(2)
+        .anySatisfy(it -> assertThat(it).startsWith("member 3 ").contains("holds back the log"));
   }
 
   private static PeerState link(long roundTripMillis, long queueMillis) {

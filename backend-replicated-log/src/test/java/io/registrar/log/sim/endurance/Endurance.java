@@ -13,6 +13,7 @@ import java.util.Optional;
  *   <li>R2: a leader that reaches a majority keeps its lease.
  *   <li>R3: a leader is elected, and its commits and reads go on as the disks and links allow.
  *   <li>R4: what waits for a disk stays within its bound; see {@link Machine}.
+ *   <li>R5: the leader's log stays within its bound; see {@link KeptLog}.
  * </ul>
  */
 final class Endurance {
@@ -101,6 +102,7 @@ final class Endurance {
     long patience = conditions.patienceMillis() + extraMillis;
     while (cluster.now() - began < millis) {
       cluster.runFor(STEP_MILLIS);
+      leader.requireBoundedLog();
       String who = "at " + cluster.now() + " ms, the leader m" + (leader.index + 1);
       if (master.leasesLost() > lost) {
         throw new Violation("R2", who + " has lost its lease");

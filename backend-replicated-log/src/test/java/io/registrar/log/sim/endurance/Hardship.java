@@ -21,5 +21,8 @@ enum Hardship {
   /** A round trip takes up to two fifths of the election timeout. */
   DISTANCE,
   /** Commits of up to 3 MiB, and snapshots in chunks of up to 1 MiB. */
-  BULK
+  BULK,
+
+  /** A minority receives less than the others commit. */
+  NARROW_LINK
 }

@@ -29,6 +29,11 @@ final class Machine {
   private static final long MAX_UNSYNCED =
       Conditions.BOUNDS.unsyncedBytes() + 2L * Conditions.BOUNDS.entryBytes();
 
+  /** A narrow link carries 2 Mbit/s, and loses what would have to queue for longer than this. */
+  private static final long NARROW_BYTES_A_MILLI = 250;
+
+  private static final long NARROW_QUEUE_MILLIS = 3_000;
+
   private static final int MAX_MESSAGES_A_STEP = 1_100;
 
   final int index;
@@ -49,6 +54,9 @@ final class Machine {
   private long synced;
   private long unsyncedBytes;
   private long hangsUntil;
+  private KeptLog kept;
+  private boolean narrow;
+  private long receivesUntil;
 
   Machine(Cluster cluster, int index, ReplicaConfig config, RandomStream random) {
     this.cluster = cluster;
@@ -59,7 +67,7 @@ final class Machine {
         new Uplink(
             cluster,
             config.members().size(),
-            (to, frame) -> cluster.machine(to).step(new Input.Received(config.self(), frame)));
+            (to, frame) -> cluster.machine(to).receive(new Input.Received(config.self(), frame)));
   }
 
   void start() {
@@ -71,6 +79,7 @@ final class Machine {
     sequence = 0;
     synced = 0;
     store = new Image();
+    kept = new KeptLog();
     durable.forEach(store::apply);
     cluster.oracle.starts(index, durable, Oracle.Kept.ALL);
     replica = Replica.restore(config, durable, Damage.none(), random::bits);
@@ -90,6 +99,27 @@ final class Machine {
   /** No sync ends before this time. */
   void hangUntil(long time) {
     hangsUntil = time;
+  }
+
+  void receiveLittle(boolean little) {
+    narrow = little;
+  }
+
+  private void receive(Input.Received message) {
+    long now = cluster.now();
+    if (!narrow) {
+      step(message);
+    } else if (receivesUntil - now < NARROW_QUEUE_MILLIS) {
+      long bytes = Conditions.weight(message.frame().size());
+      receivesUntil = Math.max(receivesUntil, now) + bytes / NARROW_BYTES_A_MILLI;
+      after(receivesUntil - now, () -> step(message));
+    }
+  }
+
+  /** Judges R5, for a machine whose disk does not hang. */
+  void requireBoundedLog() {
+    long begin = store.footing().orElseThrow().base().begin().value();
+    kept.requireBound(begin, cluster.now() - 4 * cluster.conditions().syncMillis() - 1_000);
   }
 
   Master master() {
@@ -139,6 +169,7 @@ final class Machine {
     for (Delivery delivery : output.deliver()) {
       trace("its master", delivery);
       cluster.oracle.told(index, delivery, store);
+      kept.told(delivery, cluster.now());
       after(0, () -> master.told(delivery));
     }
     output.load().forEach(load -> step(new Input.Loaded(load, store.read(load))));

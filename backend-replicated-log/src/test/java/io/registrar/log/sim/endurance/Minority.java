@@ -20,6 +20,7 @@ final class Minority {
   }
 
   void begin() {
+    victims.forEach(it -> it.receiveLittle(cluster.conditions().has(Hardship.NARROW_LINK)));
     victims.forEach(victim -> later(random.between(0, 2_000), () -> strike(victim)));
   }
 
@@ -30,6 +31,7 @@ final class Minority {
 
   void heal() {
     healed = true;
+    victims.forEach(victim -> victim.receiveLittle(false));
     victims.forEach(victim -> relieve(victim, 0));
   }
 

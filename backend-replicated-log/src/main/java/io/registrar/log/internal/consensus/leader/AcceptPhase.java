@@ -212,7 +212,11 @@ public final class AcceptPhase extends CoordinatorPhase {
     Message.Accept accept = new Message.Accept(ballot, position, entry, context.log.tag());
     Retransmission copies = new Retransmission(context, accept);
     inFlight = Optional.of(new InFlight(entry, votes, origin, context.now(), copies));
-    votes.missing().forEach(member -> context.sendAhead(member.id(), accept));
+    for (Member member : membership.members()) {
+      if (!coordinator.catchUpSender.isFarBehind(member.id())) { // it needs its link to catch up
+        context.sendAhead(member.id(), accept);
+      }
+    }
     announced = context.log.chosen();
     resendAt = context.now() + context.timing().retry();
   }

@@ -4,6 +4,7 @@ import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.Message;
 import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.replication.Acceptor;
+import io.registrar.log.internal.consensus.replication.CatchUpSender;
 import io.registrar.log.internal.consensus.replication.Learner;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -35,6 +36,7 @@ public final class Coordinator {
   public final ProposalQueue proposals;
   final Acceptor acceptor;
   final Learner learner;
+  final CatchUpSender catchUpSender;
   private final LeaderLease lease;
   private CoordinatorPhase phase;
   private Optional<Heartbeats> heartbeats = Optional.empty();
@@ -45,11 +47,16 @@ public final class Coordinator {
   private long membershipLearnedAt;
 
   public Coordinator(
-      ReplicaContext context, ProposalQueue proposals, Acceptor acceptor, Learner learner) {
+      ReplicaContext context,
+      ProposalQueue proposals,
+      Acceptor acceptor,
+      Learner learner,
+      CatchUpSender catchUpSender) {
     this.context = context;
     this.proposals = proposals;
     this.acceptor = acceptor;
     this.learner = learner;
+    this.catchUpSender = catchUpSender;
     this.lease = new LeaderLease(context, proposals);
     this.phase = new IdlePhase(this, 0);
   }

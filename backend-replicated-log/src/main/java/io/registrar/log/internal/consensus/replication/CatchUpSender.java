@@ -2,7 +2,9 @@ package io.registrar.log.internal.consensus.replication;
 
 import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.state.PendingCuts;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.Bounds;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.paxos.Footing;
@@ -11,9 +13,13 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 import io.registrar.log.paxos.Timing;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Sends entries to lagging peers, and truncates the log when they no longer need it.
@@ -24,17 +30,32 @@ import java.util.TreeMap;
  *   <li>The log is truncated only below a snapshot that is fully synced here. Truncation waits for
  *       a peer that is fetching the affected entries, until it has shown that it has them all or
  *       has been silent for {@link Timing#feedSilence}.
+ *   <li>It waits only until the next snapshot is complete, so that no peer can fill this disk. The
+ *       peer then begins again from that snapshot. Small snapshots may come too often for any peer
+ *       to fetch one, so it also waits for half of {@link Bounds#unsyncedBytes}.
  * </ol>
  */
 public final class CatchUpSender {
   private static final int MAX_TRANSFERS = 32;
 
-  /** A peer that is catching up: its next position, last activity, and read deadline. */
-  private record Transfer(Member peer, Position next, long lastHeard, long readUntil) {}
+  /**
+   * The part of {@link Timing#feedSilence} for which a healthy peer may well delay a truncation.
+   */
+  private static final int USUAL_WAIT_DIVISOR = 6;
+
+  /**
+   * A peer that is catching up: its next position, last activity, and read deadline.
+   *
+   * @param goal the end of the log if the last reply fell short of it, and otherwise zero
+   */
+  private record Transfer(
+      Member peer, Position next, Position goal, long lastHeard, long readUntil) {}
 
   private final ReplicaContext context;
   private final Map<MemberId, Transfer> transfers = new TreeMap<>();
   private final List<Output.Load> loads = new ArrayList<>();
+  private final SortedSet<MemberId> holdingBack = new TreeSet<>();
+  private long unhinderedAt;
 
   public CatchUpSender(ReplicaContext context) {
     this.context = context;
@@ -49,7 +70,7 @@ public final class CatchUpSender {
     Position begin = footing.base().begin();
     if (begin.isAfter(m.from())) {
       context.send(peer, new Message.SnapshotOffer(footing, context.log.chosen()));
-      track(new Transfer(e.from(), begin, context.now(), 0));
+      track(new Transfer(e.from(), begin, context.log.chosen(), context.now(), 0));
     } else if (m.from().isAfter(context.log.chosen())) {
       context.send(peer, new Message.Entries(m.from(), List.of(), context.log.chosen()));
       transfers.remove(peer);
@@ -64,7 +85,9 @@ public final class CatchUpSender {
     if (!reading) {
       int maxBytes = Math.min(m.most(), context.config.bounds().catchUpBytes());
       loads.add(new Output.Load(peer.id(), m.from(), context.log.chosen(), maxBytes));
-      track(new Transfer(peer, m.from(), context.now(), context.now() + context.timing().retry()));
+      Position goal = before == null ? Position.ZERO : before.goal;
+      long readUntil = context.now() + context.timing().retry();
+      track(new Transfer(peer, m.from(), goal, context.now(), readUntil));
     }
   }
 
@@ -82,7 +105,8 @@ public final class CatchUpSender {
     Transfer before = transfers.get(load.to());
     if (before != null) {
       Position next = new Position(load.from().value() + loaded.entries().size());
-      track(new Transfer(before.peer, next, context.now(), 0));
+      Position goal = next.isAfter(load.through()) ? Position.ZERO : load.through();
+      track(new Transfer(before.peer, next, goal, context.now(), 0));
     }
   }
 
@@ -92,21 +116,57 @@ public final class CatchUpSender {
     return taken;
   }
 
-  /** Truncates the log if rule 3 allows it. */
+  /** Whether the peer needs further fetches from here before it could accept a new entry. */
+  public boolean isFarBehind(MemberId peer) {
+    Transfer state = transfers.get(peer);
+    return state != null && state.goal.isAfter(context.observations.of(state.peer).end());
+  }
+
+  public boolean isAnyFarBehind() {
+    return transfers.keySet().stream().anyMatch(this::isFarBehind);
+  }
+
+  /** The peers that have delayed a truncation for long, and are still far behind. */
+  public List<MemberId> holdingBack() {
+    return List.copyOf(holdingBack);
+  }
+
+  /** Truncates the log if rules 3 and 4 allow it. */
   public void makeProgress() {
     long cutoff = context.now() - context.timing().feedSilence();
     transfers.values().removeIf(state -> state.lastHeard < cutoff);
-    context
-        .log
-        .truncatable()
-        .filter(footing -> !isNeeded(footing))
-        .ifPresent(context.log::truncate);
+    holdingBack.removeIf(peer -> !isFarBehind(peer));
+    PendingCuts cuts = context.log.cuts;
+    Optional<Footing> oldest = cuts.oldest();
+    if (oldest.isEmpty()) {
+      unhinderedAt = context.now();
+    } else if (!isNeeded(oldest.get(), transfers.values())) {
+      truncate(cuts.newer().filter(it -> !isNeeded(it, transfers.values())).orElse(oldest.get()));
+    } else if (cuts.isOldestOverdue(context.config.bounds().unsyncedBytes() / 2)) {
+      blameFor(oldest.get());
+      truncate(cuts.newer().orElse(oldest.get()));
+    } else if (context.now() - unhinderedAt > context.timing().feedSilence() / USUAL_WAIT_DIVISOR) {
+      blameFor(oldest.get());
+    }
+  }
+
+  /** The store would report an entry that it has dropped as damage, so no load may ask for one. */
+  private void truncate(Footing footing) {
+    loads.removeIf(load -> footing.base().begin().isAfter(load.from()));
+    context.log.truncate(footing);
+    unhinderedAt = context.now();
+  }
+
+  private void blameFor(Footing footing) {
+    transfers.values().stream()
+        .filter(state -> isNeeded(footing, List.of(state)))
+        .forEach(state -> holdingBack.add(state.peer.id()));
   }
 
   /** A peer that has voted on a position has learned all earlier ones, from whatever source. */
-  private boolean isNeeded(Footing footing) {
+  private boolean isNeeded(Footing footing, Collection<Transfer> by) {
     Position begin = footing.base().begin();
-    return transfers.values().stream()
+    return by.stream()
         .filter(state -> begin.isAfter(state.next))
         .anyMatch(state -> begin.isAfter(context.observations.of(state.peer).end()));
   }

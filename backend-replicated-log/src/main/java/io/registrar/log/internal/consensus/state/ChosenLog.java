@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class ChosenLog {
+  public final PendingCuts cuts;
   private final Journal journal;
   private final AwaitingSync<Delivery> deliveries;
   // Apart from the other deliveries, which would wait behind a truncation for its sync.
@@ -38,11 +39,10 @@ public final class ChosenLog {
   private Optional<ProposalTag> tag = Optional.empty();
   private Optional<Vote> accepted = Optional.empty();
   private boolean chosenIsWritten = true;
-  private Optional<Footing> cut = Optional.empty();
-  private long cutMark;
 
   ChosenLog(Journal journal, AwaitingSync<Delivery> deliveries) {
     this.journal = journal;
+    this.cuts = new PendingCuts(journal);
     this.deliveries = deliveries;
     this.truncations = new AwaitingSync<>(journal);
   }
@@ -55,7 +55,7 @@ public final class ChosenLog {
     chosen = through;
     tag = at;
     accepted = Optional.empty();
-    cut = Optional.empty();
+    cuts.clear();
     chosenIsWritten = true;
     truncations.clear();
     deliveries.add(new Delivery.Replay(newFooting, through));
@@ -146,9 +146,9 @@ public final class ChosenLog {
     tag = Optional.of(entry.tag());
     accepted = Optional.empty();
     Delivery.Effect effect = rules().apply(chosen, entry.content());
+    cuts.learned(entry);
     if (effect == Delivery.Effect.TAKEN && entry.content() instanceof Content.Cut it) {
-      cut = Optional.of(new Footing(it.base(), chosen));
-      cutMark = journal.mark();
+      cuts.add(new Footing(it.base(), chosen));
     }
     Delivery.Chosen delivery = new Delivery.Chosen(chosen, entry, effect);
     learned.add(delivery);
@@ -167,14 +167,9 @@ public final class ChosenLog {
     return taken;
   }
 
-  /** The latest cut in effect, once every entry through it is synced here. */
-  public Optional<Footing> truncatable() {
-    return cut.filter(ready -> journal.synced(cutMark));
-  }
-
   public void truncate(Footing newFooting) {
     footing = newFooting;
-    cut = Optional.empty();
+    cuts.applied(newFooting);
     journal.write(new DurableRecord.Truncated(newFooting));
     truncations.add(new Delivery.Truncated(newFooting));
   }
