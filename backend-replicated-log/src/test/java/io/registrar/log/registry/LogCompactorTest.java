@@ -1,0 +1,137 @@
+package io.registrar.log.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.log.internal.port.CallResult;
+import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.PendingCall;
+import io.registrar.log.internal.port.StateMachine;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.EnsembleId;
+import io.registrar.log.paxos.Incarnation;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Membership;
+import io.registrar.log.paxos.Phase;
+import io.registrar.log.paxos.Position;
+import io.registrar.log.replica.ReplicaStatus;
+import io.registrar.spi.Header;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.StoredRecord;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A snapshot holds the state at its own position, however closely commits surround it. */
+@Timeout(120)
+class LogCompactorTest {
+  private static final long EPOCH = 1;
+  private static final Member SELF = new Member(new MemberId(1), new Incarnation(1));
+  private static final PendingCall DONE =
+      new PendingCall() {
+        @Override
+        public CallResult await(long nanos) {
+          return new CallResult(CallResult.Code.DONE, 0);
+        }
+
+        @Override
+        public void cancel() {
+          // It has ended already.
+        }
+      };
+
+  private final RegistryStateMachine leader = new RegistryStateMachine();
+  private final RegistryStateMachine newcomer = new RegistryStateMachine();
+  private final StateMachine.SnapshotLoader loader = newcomer.newSnapshot();
+  private final CompletableFuture<LogBase> cut = new CompletableFuture<>();
+
+  @Test
+  void aSnapshotHoldsEveryCommitBeforeItsPositionAndNoLaterOne() throws Exception {
+    leader.apply(new StateMachine.EpochBegun(EPOCH));
+    for (int i = 0; i < 10; i++) {
+      commit("rewritten", new byte[1_000_000]);
+    }
+    long before = leader.version();
+    Object log =
+        Proxy.newProxyInstance(
+            LogMember.class.getClassLoader(),
+            new Class<?>[] {LogMember.class},
+            (proxy, method, arguments) -> betweenCommits(method.getName(), arguments));
+    LogBase base;
+    try (LogCompactor compactor = new LogCompactor((LogMember) log, leader)) {
+      compactor.leads(EPOCH);
+      base = cut.get();
+    }
+
+    List<RecordKey> expected = new ArrayList<>(List.of(key("rewritten")));
+    for (long version = before + 1; version <= base.version(); version++) {
+      expected.add(key("v" + version));
+    }
+    assertThat(base.version()).isGreaterThan(before);
+    assertThat(newcomer.state().records())
+        .extracting(StoredRecord::key)
+        .containsExactlyInAnyOrderElementsOf(expected);
+  }
+
+  /** A log that commits just before and just after whatever the compactor asks of it. */
+  private Object betweenCommits(String method, Object[] arguments) {
+    commit("v" + (leader.version() + 1), new byte[1]);
+    Object result = answer(method, arguments);
+    commit("v" + (leader.version() + 1), new byte[1]);
+    return result;
+  }
+
+  @SuppressWarnings("unchecked") // captureState takes a function of the base
+  private Object answer(String method, Object[] arguments) {
+    switch (method) {
+      case "captureState" -> {
+        return Optional.of(((Function<LogBase, ?>) arguments[0]).apply(base()));
+      }
+      case "appendChunk" -> loader.load((Bytes) arguments[2]);
+      case "truncate" -> {
+        loader.install((LogBase) arguments[0], List.of());
+        leader.apply(new StateMachine.SnapshotBegun());
+        leader.apply(new StateMachine.Truncated());
+        cut.complete((LogBase) arguments[0]);
+      }
+      case "status", "awaitStatus" -> {
+        return new ReplicaStatus(
+            SELF,
+            Phase.VOTING,
+            base().begin().previous(),
+            Optional.empty(),
+            Optional.of(base()),
+            ReplicaStatus.Role.COORDINATOR,
+            Optional.empty(),
+            null);
+      }
+      default -> cut.completeExceptionally(new AssertionError("this log has no " + method));
+    }
+    return DONE;
+  }
+
+  private LogBase base() {
+    return new LogBase(
+        new EnsembleId(1, 1),
+        new Position(leader.version() + 2),
+        Membership.of(Position.ZERO, List.of(SELF)),
+        EPOCH,
+        leader.version());
+  }
+
+  private void commit(String name, byte[] value) {
+    EntryPayload put =
+        new EntryPayload(Header.EMPTY, List.of(new StoredRecord(key(name), value)), List.of());
+    leader.apply(new StateMachine.Appended(EPOCH, leader.version() + 1, PayloadCodec.encode(put)));
+  }
+
+  private static RecordKey key(String name) {
+    return new RecordKey("thing", name);
+  }
+}
