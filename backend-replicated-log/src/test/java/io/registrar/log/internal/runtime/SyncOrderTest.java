@@ -1,0 +1,39 @@
+package io.registrar.log.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** No vote, promise or answer leaves a replica before what it depends on is synced. */
+class SyncOrderTest {
+  private static final int FEW = 50;
+  private static final long FROM = Long.getLong("sync.from", 1);
+  private static final int SEEDS = Integer.getInteger("sync.seeds", ThisRun.cases(FEW, 500));
+
+  @Search
+  @Test
+  @Timeout(600)
+  void nothingLeavesBeforeItsSync() {
+    Set<String> judged = new TreeSet<>();
+    for (long seed = FROM; seed < FROM + SEEDS; seed++) {
+      try {
+        new SyncHistory(seed, judged).play();
+      } catch (Exception | AssertionError e) {
+        throw new AssertionError("-Dsync.from=" + seed + " -Dsync.seeds=1 fails: " + e, e);
+      }
+    }
+    if (SEEDS >= FEW) {
+      assertThat(judged)
+          .as("what the histories have reached")
+          .contains("sent Promise", "sent Accepted", "sent Rejected", "sent EndIs", "sent Entries")
+          .contains("sent Holding", "sent Begin", "sent PromiseIs", "checkpoint", "truncation")
+          .contains("answered Taken", "answered Acquired", "answered Readable")
+          .contains("stored Installed", "stored Joined", "stored VotesAfter");
+    }
+  }
+}
