@@ -50,6 +50,8 @@ class LogCompactorTest {
   private final RegistryStateMachine newcomer = new RegistryStateMachine();
   private final StateMachine.SnapshotLoader loader = newcomer.newSnapshot();
   private final CompletableFuture<LogBase> cut = new CompletableFuture<>();
+  private final CompletableFuture<Double> tailOverState = new CompletableFuture<>();
+  private boolean laggard;
 
   @Test
   void aSnapshotHoldsEveryCommitBeforeItsPositionAndNoLaterOne() throws Exception {
@@ -58,13 +60,8 @@ class LogCompactorTest {
       commit("rewritten", new byte[1_000_000]);
     }
     long before = leader.version();
-    Object log =
-        Proxy.newProxyInstance(
-            LogMember.class.getClassLoader(),
-            new Class<?>[] {LogMember.class},
-            (proxy, method, arguments) -> betweenCommits(method.getName(), arguments));
     LogBase base;
-    try (LogCompactor compactor = new LogCompactor((LogMember) log, leader)) {
+    try (LogCompactor compactor = new LogCompactor(log(), leader)) {
       compactor.leads(EPOCH);
       base = cut.get();
     }
@@ -79,6 +76,26 @@ class LogCompactorTest {
         .containsExactlyInAnyOrderElementsOf(expected);
   }
 
+  @Test
+  void snapshotsComeHalfAsOftenWhileAMemberCatchesUp() throws Exception {
+    laggard = true;
+    leader.apply(new StateMachine.EpochBegun(EPOCH));
+    for (int i = 0; i < 3; i++) {
+      commit("kept" + i, new byte[2_000_000]);
+    }
+    try (LogCompactor compactor = new LogCompactor(log(), leader)) {
+      compactor.leads(EPOCH);
+      assertThat(tailOverState.get()).isBetween(2.0, 2.5);
+    }
+  }
+
+  private LogMember log() {
+    return (LogMember)         Proxy.newProxyInstance(
+            LogMember.class.getClassLoader(),
+            new Class<?>[] {LogMember.class},
+            (proxy, method, arguments) -> betweenCommits(method.getName(), arguments));
+  }
+
   /** A log that commits just before and just after whatever the compactor asks of it. */
   private Object betweenCommits(String method, Object[] arguments) {
     commit("v" + (leader.version() + 1), new byte[1]);
@@ -91,7 +108,14 @@ class LogCompactorTest {
   private Object answer(String method, Object[] arguments) {
     switch (method) {
       case "captureState" -> {
+        tailOverState.complete((double) leader.tailBytes() / leader.bytes());
         return Optional.of(((Function<LogBase, ?>) arguments[0]).apply(base()));
+      }
+      case "feedsALaggard" -> {
+        if (laggard) {
+          commit("rewritten", new byte[3_000_000]);
+        }
+        return laggard;
       }
       case "appendChunk" -> loader.load((Bytes) arguments[2]);
       case "truncate" -> {
