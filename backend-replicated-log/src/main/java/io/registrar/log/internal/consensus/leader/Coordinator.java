@@ -207,15 +207,19 @@ public final class Coordinator {
 
   public void resign() {
     phase.ballot().ifPresent(this::releaseLeases);
-    heartbeats.ifPresent(it -> it.followers.discardGrants());
-    lease.end();
     proposals
         .campaign()
         .ifPresent(request -> context.refuse(request, RequestResult.Reason.WITHDRAWN));
     proposals.endCampaign();
   }
 
+  /**
+   * The only way to give grants back. The voters may support another candidate at once, so nothing
+   * granted so far counts here any more, even if the answer is still under way.
+   */
   void releaseLeases(Ballot ballot) {
+    heartbeats.ifPresent(it -> it.followers.discardGrants());
+    lease.end();
     Message resigned = new Message.Resigned(ballot, rounds);
     for (MemberId member : context.log.membership().voters().keySet()) {
       if (leading().isPresent()) {
