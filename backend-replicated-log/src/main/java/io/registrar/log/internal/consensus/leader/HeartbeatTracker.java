@@ -91,6 +91,13 @@ final class HeartbeatTracker {
     return trusted().stream().filter(ack -> ack.round >= asked).count() >= membership.quorum();
   }
 
+  /** The send time of the latest confirmed round; empty if none is tracked. */
+  Optional<Long> confirmedAt() {
+    long[] answered = trusted().stream().mapToLong(Ack::round).sorted().toArray();
+    int quorum = membership.quorum();
+    return answered.length < quorum ? Optional.empty() : sentAt(answered[answered.length - quorum]);
+  }
+
   /** Discards all lease grants up to the current round. */
   void discardGrants() {
     discardedThrough = round;

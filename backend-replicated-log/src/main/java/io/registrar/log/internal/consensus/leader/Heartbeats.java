@@ -20,6 +20,7 @@ final class Heartbeats {
   private final Ballot ballot;
   private final Membership membership;
   private long heartbeatAt;
+  private long quorumHeardAt;
 
   Heartbeats(Coordinator coordinator, Ballot ballot) {
     this.coordinator = coordinator;
@@ -27,6 +28,7 @@ final class Heartbeats {
     this.ballot = ballot;
     this.membership = context.log.membership();
     this.followers = new HeartbeatTracker(membership, context.observations);
+    this.quorumHeardAt = context.now();
     // A prepare asks for the lease too, but only a heartbeat renews one.
     boolean renews = coordinator.lease().held().isPresent();
     this.heartbeatAt = context.now() + (renews ? 0 : context.timing().heartbeat());
@@ -46,18 +48,28 @@ final class Heartbeats {
 
   /** Starts a round to all peers. */
   void send() {
+    boolean asks = coordinator.proposals.campaign().isPresent() && hearsQuorum();
     long round = coordinator.newRound();
     followers.sent(round, context.now());
     heartbeatAt = context.now() + context.timing().heartbeat();
-    boolean campaigning = coordinator.proposals.campaign().isPresent();
     Message.Heartbeat.Lease lease =
-        campaigning ? Message.Heartbeat.Lease.ASKED : Message.Heartbeat.Lease.NOT_ASKED;
+        asks ? Message.Heartbeat.Lease.ASKED : Message.Heartbeat.Lease.NOT_ASKED;
     Message heartbeat =
         new Message.Heartbeat(ballot, round, context.log.chosen(), context.log.tag(), lease);
     SortedSet<MemberId> all = new TreeSet<>(context.peers());
     all.addAll(membership.voters().keySet());
     all.add(context.config.self());
     all.forEach(member -> context.sendAhead(member, heartbeat));
+  }
+
+  /**
+   * Whether a quorum has answered within the time that a grant lasts. Without one, a candidate
+   * cannot win, and the few grants that it renews would keep a majority from electing another. Its
+   * heartbeats go on, so it asks again as soon as a quorum answers.
+   */
+  private boolean hearsQuorum() {
+    quorumHeardAt = Math.max(quorumHeardAt, followers.confirmedAt().orElse(0L));
+    return context.now() - quorumHeardAt <= context.timing().lease() + context.timing().grace();
   }
 
   /** Until when a quorum has granted the lease; 0 if it has not. */
