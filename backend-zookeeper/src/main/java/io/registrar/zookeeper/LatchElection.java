@@ -49,15 +49,13 @@ final class LatchElection implements Election {
       ensemble.requireLogin();
       requireElectionPermission(deadline);
       candidacy =
-          new LatchLeadership(
-              ensemble.curator(), layout.election(), encode(candidate), candidacies::remove);
+          new LatchLeadership(ensemble, layout.election(), encode(candidate), candidacies::remove);
       candidacies.add(candidacy);
       candidacy.start();
     }
     // The wait is not registered as an open call: close() cancels it instead of waiting.
     boolean won = candidacy.awaitElection(deadline);
     if (won) {
-      candidacy.lead(ensemble);
       return Optional.of(candidacy);
     }
     candidacy.resign();

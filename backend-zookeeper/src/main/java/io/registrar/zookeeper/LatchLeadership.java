@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.leader.LeaderLatchListener;
 import org.slf4j.Logger;
@@ -21,13 +20,16 @@ final class LatchLeadership implements Leadership {
 
   private final LeaderLatch latch;
   private final Consumer<LatchLeadership> onEnd;
-  private final SessionLease clock = new SessionLease();
+  private final SessionLease clock;
+  private final String election;
   private final AtomicBoolean started = new AtomicBoolean();
   private Optional<LeaderNode> node = Optional.empty(); // guarded by this
 
   LatchLeadership(
-      CuratorFramework curator, String path, String id, Consumer<LatchLeadership> onEnd) {
-    this.latch = new LeaderLatch(curator, path, id);
+      EnsembleClient ensemble, String path, String id, Consumer<LatchLeadership> onEnd) {
+    this.latch = new LeaderLatch(ensemble.curator(), path, id);
+    this.clock = new SessionLease(ensemble);
+    this.election = path;
     this.onEnd = onEnd;
     latch.addListener(
         new LeaderLatchListener() {
@@ -46,6 +48,7 @@ final class LatchLeadership implements Leadership {
 
   /** Creates the candidate's node. */
   void start() throws UnavailableException {
+    clock.prepare(election);
     try {
       started.set(true);
       latch.start();
@@ -59,17 +62,28 @@ final class LatchLeadership implements Leadership {
   /** Waits until this candidate leads; false if the time ran out, or the wait was interrupted. */
   boolean awaitElection(Deadline deadline) {
     try {
-      return latch.await(Math.max(1, deadline.leftNanos()), TimeUnit.NANOSECONDS) && !hasEnded();
+      while (!latch.await(
+          Math.max(1, deadline.atMost(clock.pause()).leftNanos()), TimeUnit.NANOSECONDS)) {
+        if (deadline.hasPassed() || hasEnded()) {
+          return false;
+        }
+        clock.prepare(election);
+      }
+      if (hasEnded()) {
+        return false;
+      }
+      lead();
+      return clock.awaitGrant(deadline);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
     }
   }
 
-  /** Begins the lease, once this candidate is elected. */
-  void lead(EnsembleClient ensemble) {
+  /** Begins to renew the lease, once this candidate is elected. */
+  private void lead() {
     try {
-      clock.start(ensemble, latch.getLastPathIsLeader(), this::resign);
+      clock.start(latch::getLastPathIsLeader, this::resign);
     } catch (Error e) { // without a thread, the node would stay although nobody leads
       resign();
       throw e;
