@@ -43,6 +43,8 @@ enum FaultClass {
 
   /** A leader works on while its own syncs take long, and then often loses them with its power. */
   OUTRUN_DISK,
+  /** Deliveries, pauses and crashes come in the ticks just before and after a timer runs out. */
+  TIMER,
   /** No trouble of its own: a seed switches on all that it is allowed, and not each by chance. */
   EVERY;
 
@@ -53,7 +55,7 @@ enum FaultClass {
 
   /**
    * Reads a comma-separated list; the empty text and {@code all} mean every class of trouble,
-   * {@code none} none.
+   * {@code none} none. A minus takes a class out again, as in {@code all,-TIMER}.
    */
   static Set<FaultClass> parse(String list) {
     if (list.isBlank() || list.equals("all")) {
@@ -62,7 +64,14 @@ enum FaultClass {
     EnumSet<FaultClass> classes = EnumSet.noneOf(FaultClass.class);
     if (!list.equals("none")) {
       for (String name : list.split(",")) {
-        classes.add(valueOf(name.trim().toUpperCase(Locale.ROOT)));
+        String word = name.trim().toUpperCase(Locale.ROOT);
+        if (word.equals("ALL")) {
+          classes.addAll(all());
+        } else if (word.startsWith("-")) {
+          classes.remove(valueOf(word.substring(1)));
+        } else {
+          classes.add(valueOf(word));
+        }
       }
     }
     return classes;

@@ -76,6 +76,7 @@ final class Faults {
       case PAUSE -> host.pause();
       case RESUME -> host.resume();
       case CLOCK -> host.clock(action.argument());
+      case AIM -> host.trap.set(Aim.of(action.argument()));
       case FAIL_SYNC -> host.failNextSync(action.argument());
       case SLOW_DISK -> host.slowDisk(action.argument());
       case CUT_LINKS -> world.network().cut(action.argument());

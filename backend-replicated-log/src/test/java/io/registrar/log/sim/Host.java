@@ -5,6 +5,7 @@ import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
@@ -27,6 +28,8 @@ import java.util.Optional;
  * lays down.
  */
 final class Host {
+  final TimerTrap trap;
+
   private final World world;
   private final int index;
   private final RandomStream entropy;
@@ -62,6 +65,7 @@ final class Host {
     this.config = config;
     this.entropy = entropy;
     this.client = new Client(world, this);
+    this.trap = new TimerTrap(world, this);
   }
 
   int index() {
@@ -112,6 +116,10 @@ final class Host {
 
   Optional<LogBase> base() {
     return replica.base();
+  }
+
+  Optional<HeldLease> lease() {
+    return replica.lease();
   }
 
   Optional<Ensemble> ensemble() {
@@ -171,6 +179,7 @@ final class Host {
       up = false;
       life++;
       missed.clear();
+      trap.clear();
     }
   }
 
@@ -258,6 +267,7 @@ final class Host {
           if (inLife == life) {
             if (!paused) {
               step(new Input.Tick());
+              trap.ticked();
             }
             tickLater();
           }

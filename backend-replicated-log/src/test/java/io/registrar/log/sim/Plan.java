@@ -37,6 +37,9 @@ final class Plan {
     if (settings.has(FaultClass.OUTRUN_DISK)) {
       plan.decisions.addAll(OutrunDisks.draw(seed, settings));
     }
+    if (settings.has(FaultClass.TIMER)) {
+      plan.decisions.addAll(AimedTimers.draw(seed, settings));
+    }
     plan.endings();
     return plan.decisions;
   }

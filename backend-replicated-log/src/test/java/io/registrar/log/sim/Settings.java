@@ -41,6 +41,7 @@ final class Settings {
     RandomStream endings = RandomStream.of(seed, "settings of endings");
     RandomStream answers = RandomStream.of(seed, "settings of answers");
     RandomStream disks = RandomStream.of(seed, "settings of disks");
+    RandomStream timers = RandomStream.of(seed, "settings of timers");
     for (FaultClass fault : FaultClass.all()) {
       RandomStream stream =
           switch (fault) {
@@ -48,6 +49,7 @@ final class Settings {
             case ENDING -> endings;
             case STALE_ANSWER -> answers;
             case OUTRUN_DISK -> disks;
+            case TIMER -> timers;
             default -> random;
           };
       boolean on = stream.perMille(500) || allowed.contains(FaultClass.EVERY);
@@ -135,6 +137,10 @@ final class Settings {
 
   int processes() {
     return members + spares;
+  }
+
+  Timing timing() {
+    return timing;
   }
 
   long safetyMillis() {

@@ -36,6 +36,8 @@ enum Verb {
   RESUME(Kind.REPAIR),
   /** The process's clock runs at the argument's per mille of real time. */
   CLOCK(Kind.FAULT),
+  /** The process's {@link TimerTrap} is set; the argument is an {@link Aim}. */
+  AIM(Kind.FAULT),
   /** The next sync of this disk fails. */
   FAIL_SYNC(Kind.FAULT),
   /** Every sync of this disk takes the argument's milliseconds longer from now on. */

@@ -129,6 +129,7 @@ final class World {
             .filter(last -> last.frame() == frame && !trace.keepsText())
             .orElseGet(() -> look(from, outgoing));
     lastSent = Optional.of(packet);
+    from.trap.sent(packet.kind());
     int to = outgoing.to().value() - 1;
     if (to < hosts.size() && hosts.get(to) != from) {
       network.send(from.index(), to, packet);
@@ -177,7 +178,7 @@ final class World {
     trace.event(schedule.now(), 'm', to, frame.toArray());
     Host sender = from == STRANGER ? stranger.orElseThrow() : hosts.get(from);
     Host receiver = to == STRANGER ? stranger.orElseThrow() : hosts.get(to);
-    receiver.receive(sender.id(), frame);
+    receiver.trap.arrive(() -> receiver.receive(sender.id(), frame));
   }
 
   void told(int host, Delivery delivery) {
