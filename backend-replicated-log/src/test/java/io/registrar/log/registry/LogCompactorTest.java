@@ -90,7 +90,8 @@ class LogCompactorTest {
   }
 
   private LogMember log() {
-    return (LogMember)         Proxy.newProxyInstance(
+    return (LogMember)
+        Proxy.newProxyInstance(
             LogMember.class.getClassLoader(),
             new Class<?>[] {LogMember.class},
             (proxy, method, arguments) -> betweenCommits(method.getName(), arguments));
