@@ -95,7 +95,7 @@ public final class Ensembles {
     if (e.votes().proposed(position, round, entry)
         && fresh
         && entry.content() instanceof Content.ChangeMembership change) {
-      if (!e.votes().choseBelow(position, round)) {
+      if (!e.votes().choseBelow(position, round) && !e.votes().mayRepeatUnseen(position, round)) {
         throw new Violation(
             "I11",
             round

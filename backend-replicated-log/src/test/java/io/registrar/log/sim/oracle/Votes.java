@@ -87,6 +87,20 @@ public final class Votes {
             });
   }
 
+  /**
+   * Whether an earlier ballot of the same start chose the position before. That ballot may have
+   * made an entry for this position which nobody saw: a voter that is far behind gets no copy, and
+   * the proposer's own acceptor may have promised a higher ballot.
+   */
+  boolean mayRepeatUnseen(long position, Round round) {
+    Slot before = slots.get(position - 1);
+    return before != null
+        && before.chosenAt != null
+        && round.isAbove(before.chosenAt)
+        && before.chosenAt.proposer().equals(round.proposer())
+        && before.chosenAt.nonce() == round.nonce();
+  }
+
   boolean hasAccepted(Voter voter, long position, Round round) {
     Slot slot = slots.get(position);
     Proposal proposal = slot == null ? null : slot.proposals.get(round);

@@ -51,6 +51,17 @@ class VotesTest {
   }
 
   @Test
+  void onlyTheStartThatChoseLastMayRepeatAnEntryThatNobodySaw() {
+    votes.proposed(1, ONE, X);
+    votes.accepted(A, 1, ONE, X);
+    votes.accepted(C, 1, ONE, X);
+
+    assertThat(votes.mayRepeatUnseen(2, new Round(3, A, ONE.nonce()))).isTrue();
+    assertThat(votes.mayRepeatUnseen(2, new Round(3, A, ONE.nonce() + 1))).isFalse();
+    assertThat(votes.mayRepeatUnseen(2, TWO)).isFalse();
+  }
+
+  @Test
   void i1TwoValuesAtOnePosition() {
     votes.proposed(1, TWO, Y);
     votes.proposed(1, ONE, X);
