@@ -1,6 +1,7 @@
 package io.registrar.internal.follow;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
@@ -29,6 +30,7 @@ public final class CachedValue<T> {
 
   private final Source<T> source;
   private final Duration maxAge;
+  private final DeduplicatedWarning fault = new DeduplicatedWarning(LOG);
   private final ReentrantLock reading = new ReentrantLock();
   private volatile Optional<Reading<T>> latest = Optional.empty();
   private final AtomicReference<@Nullable FutureTask<Reading<T>>> background =
@@ -81,7 +83,7 @@ public final class CachedValue<T> {
 
   /** Refreshes the value on another thread, unless one does so already, and waits a little. */
   public void refreshInBackground(Duration wait) {
-    FutureTask<Reading<T>> next = new FutureTask<>(this::get);
+    FutureTask<Reading<T>> next = new FutureTask<>(this::getForNobody);
     FutureTask<Reading<T>> running =
         background.updateAndGet(last -> last == null || last.isDone() ? next : last);
     if (running == next) {
@@ -93,6 +95,16 @@ public final class CachedValue<T> {
       LOG.trace("the value stays as old as it is", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** No caller learns of an unexpected failure, so the log must. */
+  private Reading<T> getForNobody() throws UnavailableException {
+    try {
+      return get();
+    } catch (RuntimeException | Error e) {
+      fault.warn("a read in the background has failed, and is repeated", e);
+      throw e;
     }
   }
 

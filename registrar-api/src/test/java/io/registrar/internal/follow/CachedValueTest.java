@@ -3,6 +3,7 @@ package io.registrar.internal.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.CapturedLog;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,22 @@ class CachedValueTest {
     CachedValue<Integer> old = new CachedValue<>(() -> reads.incrementAndGet(), Duration.ZERO);
     assertThat(old.get().value()).isEqualTo(2);
     assertThat(old.get().value()).isEqualTo(3);
+  }
+
+  @Test
+  void anUnexpectedFailureInTheBackgroundIsLoggedWithItsStack() {
+    CachedValue<Integer> broken =
+        new CachedValue<>(
+            () -> {
+              throw new IllegalStateException("a bug of the storage");
+            },
+            Duration.ZERO);
+    try (var log = new CapturedLog(CachedValue.class.getName())) {
+      broken.refreshInBackground(Duration.ofMinutes(1));
+
+      assertThat(log.lines()).anyMatch(line -> line.startsWith("WARN"));
+      assertThat(log.stacks()).contains("a bug of the storage");
+    }
   }
 
   @Test
