@@ -237,7 +237,10 @@ class ArchitectureTest {
   static final ArchRule noCyclesInTheAdminPort =
       slices().matching("io.registrar.admin.(**)").should().beFreeOfCycles();
 
-  /** They show that the public API is enough for an embedder, and for a backend's author. */
+  /**
+   * They show that the public API is enough for an embedder, and for a backend's author. The one
+   * exception is for the starter's gate, which turns writes away before the elector does.
+   */
   @ArchTest
   static final ArchRule examplesAndIntegrationsUseNoInternalType =
       noClasses()
@@ -252,7 +255,8 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat(
               resideInAPackage("io.registrar..internal..")
-                  .and(resideOutsideOfPackage("io.registrar.spring..")));
+                  .and(resideOutsideOfPackage("io.registrar.spring.."))
+                  .and(not(simpleName("StagedStop"))));
 
   @ArchTest
   static final ArchRule theStartersPartsDoNotKnowItsConfigurations =

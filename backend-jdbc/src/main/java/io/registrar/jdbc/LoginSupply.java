@@ -2,7 +2,7 @@ package io.registrar.jdbc;
 
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.ForeignCall;
+import io.registrar.internal.calls.ForeignCall;
 import io.registrar.spi.support.Deadline;
 import java.net.PasswordAuthentication;
 import java.sql.SQLException;

@@ -6,8 +6,8 @@ import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.ForeignCall;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.operation.PruneAgents;
 import io.registrar.record.Agent;
@@ -199,7 +199,7 @@ public final class AgentFailover implements AutoCloseable {
   /** Runs a task or listener callback, and logs any failure so that tracking continues. */
   private void tell(Runnable listenerCall) {
     ForeignCalls calls = TopPackage.access().behind(registrar).calls();
-    guarded(() -> calls.run(ForeignCall.Place.FAILOVER_LISTENER, listenerCall));
+    guarded(() -> calls.run(Place.FAILOVER_LISTENER, listenerCall));
   }
 
   private static void guarded(Runnable task) {
@@ -212,6 +212,9 @@ public final class AgentFailover implements AutoCloseable {
 
   private void tick() {
     agentLister.run();
+    if (sparesTheSilent()) {
+      return;
+    }
     List<String> due;
     synchronized (this) {
       due = missing.due(sinceRecovery());
@@ -231,7 +234,12 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   private synchronized boolean isToBeMarked(String id) {
-    return missing.isToBeMarked(id);
+    return !sparesTheSilent() && missing.isToBeMarked(id);
+  }
+
+  /** No agent can register once the term takes no more requests. */
+  private boolean sparesTheSilent() {
+    return TopPackage.access().behind(registrar).sparesTheSilent();
   }
 
   private void marked(String id, @Nullable Outcome<Agent> outcome, @Nullable Throwable failure) {
@@ -259,6 +267,9 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   private void prune() {
+    if (sparesTheSilent()) {
+      return;
+    }
     Registry registry = registrar.registry();
     Instant now = registrar.ages().corrected(clock.instant());
     PruneChoice agents = new PruneChoice(registry, options, now, futureStamps);

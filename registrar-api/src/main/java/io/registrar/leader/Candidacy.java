@@ -1,7 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.ForeignCall.Place;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;

@@ -8,8 +8,9 @@ import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.ForeignCall.Place;
 import io.registrar.internal.Succession;
+import io.registrar.internal.calls.CallWatcher;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
@@ -55,6 +56,7 @@ final class ElectorLoop {
   private final PauseDetector pauseDetector = new PauseDetector(System.nanoTime());
   private volatile Optional<Term> term = Optional.empty();
   private volatile boolean closing;
+  private volatile Runnable stopTimer = () -> {};
 
   // Confined to the elector's thread.
   private final Backoff backoff = new Backoff();
@@ -76,9 +78,14 @@ final class ElectorLoop {
   }
 
   void begin() {
-    pauseDetector.measureUntil(stopped);
-    state.monitor.start(state, why -> term.ifPresent(now -> now.end(TermEnd.blocked(why))));
+    stopTimer = state.calls.watcher.every(CallWatcher.PERIOD, this::onTimer);
+    state.monitor.start(state);
     thread.start();
+  }
+
+  private void onTimer() {
+    pauseDetector.woken(System.nanoTime());
+    term.ifPresent(Term::endIfBeyondLimit);
   }
 
   /** Returns the registrar, or empty once the current term has been told to end. */
@@ -116,7 +123,7 @@ final class ElectorLoop {
   }
 
   Optional<Watch> holdLead() {
-    return term.flatMap(Term::hold);
+    return term.flatMap(now -> now.ending.hold());
   }
 
   /** Leaves the election and waits for the current term to release its resources. */
@@ -125,8 +132,15 @@ final class ElectorLoop {
     stepDownSignal.set();
     term.ifPresent(now -> now.endWhenReleased(TermEnd.CLOSED));
     if (!isCalledFromWithin()) {
+      awaitHolds();
       shutdown.awaitStop(stopped, () -> term.isPresent());
     }
+  }
+
+  /** Leaves the election, and returns when the term is to take no more requests. */
+  void awaitHolds() {
+    stepDownSignal.set();
+    term.ifPresent(now -> shutdown.awaitHolds(now.ending));
   }
 
   /** As {@link #standDown}, and closes the storage. */
@@ -135,9 +149,17 @@ final class ElectorLoop {
     closing = true;
     standDown();
     if (isCalledFromWithin()) {
-      ended.thenRun(state::close);
+      ended.thenRun(this::closeState);
     } else {
-      shutdown.close(state::close);
+      shutdown.close(this::closeState);
+    }
+  }
+
+  private void closeState() {
+    try {
+      state.close();
+    } finally {
+      stopTimer.run();
     }
   }
 
@@ -236,7 +258,7 @@ final class ElectorLoop {
     }
     RegistrarOptions now = state.placement().options();
     OpenStorage opened;
-    try (var call = state.calls.enter(Place.STORAGE, thread, now.fetchTimeout())) {
+    try (var call = state.calls.enter(Place.STORAGE, now.fetchTimeout())) {
       opened = stepDownSignal.interruptibly(() -> OpenStorage.open(source, now));
     }
     if (state.standing().has(Trouble.Kind.LAST_ATTEMPT_FAILED)) {

@@ -1,9 +1,12 @@
 package io.registrar.leader;
 
-import io.registrar.internal.ForeignCall.Place;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.RegistrarOptions;
 import io.registrar.internal.StorageLocation;
 import io.registrar.internal.Succession;
+import io.registrar.internal.calls.CallWatcher;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.Verdict;
 import io.registrar.internal.follow.CachedValue;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.standing.Standing;
@@ -45,8 +48,8 @@ final class ElectorState implements ElectorView {
   /** The contract sets no time limit for closing a storage. The built-in ones need less. */
   private static final Duration CLOSES_WITHIN = Duration.ofSeconds(10);
 
-  final ForeignCalls calls = new ForeignCalls();
-  final Observers observers = new Observers(calls);
+  final ForeignCalls calls;
+  final Observers observers;
   final HealthMonitor monitor;
   final OtherApplication otherApplication;
   final List<Supplier<Optional<String>>> addedWarnings = new CopyOnWriteArrayList<>();
@@ -69,11 +72,23 @@ final class ElectorState implements ElectorView {
   ElectorState(StorageSource source, ElectorSettings settings) {
     placement = new Placement(StorageLocation.of(source), settings.registrar());
     standing = new StandingCell(new Standing.Rules(settings.copyAge(), settings.awaitsRepair()));
+    RegistrarOptions options = settings.registrar();
+    var limits = new Verdict.Limits(options.storeTimeout(), options.operationLimit());
+    calls = new ForeignCalls(new CallWatcher(limits, this::stage));
+    observers = new Observers(calls);
     copy = new LocalCopy(standing);
     otherApplication = new OtherApplication(settings.registrar().master(), copy);
-    monitor = new HealthMonitor(calls, settings.registrar());
+    monitor = new HealthMonitor(calls.watcher, options.storeTimeout());
     standing.completeWith(reported -> monitor.complete(withCopy(reported)));
     observers.add(settings.registrar().observer());
+  }
+
+  private Verdict.Stage stage() {
+    return switch (standing.phase()) {
+      case STANDING_BY, ENDED -> Verdict.Stage.STANDBY;
+      case TAKING_OVER -> Verdict.Stage.TAKEOVER;
+      case LEADING, STEPPING_DOWN -> Verdict.Stage.TERM;
+    };
   }
 
   /** Sets this master's address, before the storage is first opened. */
@@ -120,7 +135,7 @@ final class ElectorState implements ElectorView {
       unused = storage();
       placement = new Placement(StorageLocation.of(source), next.options());
       copy.attach(next.storage(), copy.setup(next.options(), observers, calls));
-      calls.beginPeriod();
+      calls.watcher.beginPeriod();
       lastStorage = Optional.of(next.storage());
       storage = next;
       standing.report(new StandingEvent.StorageOpened(next.members().isPresent()));

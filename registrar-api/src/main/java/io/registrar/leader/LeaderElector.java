@@ -7,6 +7,7 @@ import io.registrar.RegistrarObserver;
 import io.registrar.RegistryMove;
 import io.registrar.internal.outcome.SharedFuture;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.StagedStop;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
@@ -116,7 +117,8 @@ public class LeaderElector implements AutoCloseable {
   }
 
   /** Gives our own modules the {@link ElectorView} without adding a public method for it. */
-  private static final class Viewable extends LeaderElector implements ElectorView.Source {
+  private static final class Viewable extends LeaderElector
+      implements ElectorView.Source, StagedStop {
     Viewable(ElectorState state, ElectorLoop loop) {
       super(state, loop);
     }
@@ -124,6 +126,11 @@ public class LeaderElector implements AutoCloseable {
     @Override
     public ElectorView view() {
       return super.state;
+    }
+
+    @Override
+    public void awaitHolds() {
+      super.loop.awaitHolds();
     }
   }
 
@@ -168,7 +175,7 @@ public class LeaderElector implements AutoCloseable {
   public List<String> warnings() {
     return Stream.of(
             state.otherApplication.warning().stream(),
-            state.calls.warnings().stream(),
+            state.calls.watcher.warnings().stream(),
             state.addedWarnings.stream().flatMap(source -> source.get().stream()))
         .flatMap(warnings -> warnings)
         .toList();
@@ -370,7 +377,8 @@ public class LeaderElector implements AutoCloseable {
    * As {@link #standDown}, and closes the storage. Required even after the elector has ended.
    *
    * <p>Together with any earlier {@link #standDown}, it blocks for at most 20 seconds, or the store
-   * timeout if that is longer. What has not ended by then goes on in the background.
+   * timeout if that is longer. A wait for {@linkplain #holdLead holds} extends the 20 seconds by
+   * its own length, to 29 at most. What has not ended by then goes on in the background.
    */
   @Override
   public void close() {

@@ -26,8 +26,8 @@ public interface LeaderListener {
   /**
    * Called when leadership is lost or is being handed over: once per {@link #startLeading}, on the
    * same thread, after that has returned or thrown. During a handover the registrar still commits,
-   * and no other master leads, until this returns. If it takes more than 10 seconds, the elector
-   * ends.
+   * and no other master leads, until this returns. No record expires meanwhile. If it takes more
+   * than 10 seconds, the elector ends, and another master may lead.
    *
    * @param why the reason, and whether this process stands by again
    */

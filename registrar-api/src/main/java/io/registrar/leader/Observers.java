@@ -1,7 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.RegistrarObserver;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.outcome.LoggedObserver;
 import io.registrar.watch.Watch;
 import java.time.Duration;

@@ -1,16 +1,15 @@
 package io.registrar.leader;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.calls.CallWatcher;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Measures scheduling delays, which can cost a master its lease on a busy machine, and derives the
- * grace period for regaining it. One thread measures; any thread may read.
+ * grace period for regaining it. The timer measures; any thread may read.
  */
 final class PauseDetector {
-  private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long PERIOD_NANOS = CallWatcher.PERIOD.toNanos();
 
   /** A heartbeat's round trip needs about this many thread wake-ups, and each may be delayed. */
   private static final int STEPS = 10;
@@ -27,21 +26,6 @@ final class PauseDetector {
   /** Begins to measure now. */
   PauseDetector(long now) {
     last = now;
-  }
-
-  /** Measures on a thread of its own, until the latch opens. */
-  void measureUntil(CountDownLatch end) {
-    Daemons.start("leader-pause-detector", () -> measure(end));
-  }
-
-  private void measure(CountDownLatch end) {
-    try {
-      while (!end.await(PERIOD_NANOS, TimeUnit.NANOSECONDS)) {
-        woken(System.nanoTime());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /** Records a wake-up that was due one period after the previous one. */

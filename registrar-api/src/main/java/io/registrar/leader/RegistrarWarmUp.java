@@ -6,8 +6,8 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.ForeignCall;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.follow.LocalCopy;
@@ -43,7 +43,7 @@ final class RegistrarWarmUp {
     try {
       warmUp(options, listener);
     } catch (Exception | LinkageError | AssertionError e) {
-      calls.threw(ForeignCall.Place.LEADER_LISTENER, e);
+      calls.threw(Place.LEADER_LISTENER, e);
       LOG.warn("the warm-up failed; a takeover will be slower", e);
     }
   }

@@ -2,11 +2,12 @@ package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.ForeignCall;
+import io.registrar.internal.calls.ForeignCall;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -27,18 +28,36 @@ final class Shutdown {
   /** This is the default store timeout, and below the 30 s after which platforms kill. */
   private static final Duration SHORTEST = Duration.ofSeconds(20);
 
+  /** Holds extend the limit so far, which leaves the listener its time after the longest hold. */
+  private static final Duration LONGEST = Duration.ofSeconds(29);
+
   /** This time is reserved for closing the storage, which frees the lease of a stuck term. */
   private static final Duration KEPT_FOR_CLOSING = Duration.ofSeconds(2);
 
   /** Without a term the wait is shorter: no work is pending, and an opening may hang. */
   private static final Duration WITHOUT_A_TERM = Duration.ofSeconds(10);
 
-  private final Duration limit;
-  private Duration left; // for standing down; guarded by this
+  private final Duration storeTimeout;
+
+  // Guarded by this.
+  private Duration held = Duration.ZERO;
+  private Duration spent = Duration.ZERO;
 
   Shutdown(RegistrarOptions options) {
-    limit = Collections.max(List.of(SHORTEST, options.storeTimeout()));
-    left = limit.minus(KEPT_FOR_CLOSING);
+    storeTimeout = options.storeTimeout();
+  }
+
+  /** Waits for the first step of a term's end, which has its own limit. */
+  void awaitHolds(TermEnding ending) {
+    Duration before = spent();
+    long begun = System.nanoTime();
+    ending.awaitHolds().join();
+    Duration waited = Duration.ofNanos(System.nanoTime() - begun);
+    synchronized (this) {
+      held = longer(held, waited);
+    }
+    spend(before.plus(waited));
+    ending.spareTheSilent();
   }
 
   /** Waits for the elector's thread to stop. */
@@ -51,7 +70,7 @@ final class Shutdown {
           Uninterruptibly.await(end.atMost(WITHOUT_A_TERM), stopped::await)
               || !hasTerm.getAsBoolean();
     }
-    leave(end.left());
+    spend(limit().minus(KEPT_FOR_CLOSING).minus(end.left()));
     if (hadTime && !over) {
       LOG.warn("the term has not ended in time; the shutdown goes on without waiting for it");
     }
@@ -64,11 +83,11 @@ final class Shutdown {
     try {
       Uninterruptibly.get(Deadline.after(left().plus(KEPT_FOR_CLOSING)), task);
     } catch (TimeoutException e) {
-      leave(Duration.ZERO);
+      spend(limit());
       LOG.warn(
           "the elector has not closed its storage within {}, and goes on with that in the background",
-          DurationText.format(limit));
-      LOG.debug("where it is", ForeignCall.where(thread, limit.toSeconds()));
+          DurationText.format(limit().truncatedTo(ChronoUnit.SECONDS)));
+      LOG.debug("where it is", ForeignCall.where(thread, limit().toSeconds()));
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Error error) {
         throw error;
@@ -77,11 +96,25 @@ final class Shutdown {
     }
   }
 
-  private synchronized Duration left() {
-    return left;
+  private synchronized Duration limit() {
+    return longer(storeTimeout, Collections.min(List.of(SHORTEST.plus(held), LONGEST)));
   }
 
-  private synchronized void leave(Duration time) {
-    left = Collections.min(List.of(left, time));
+  /** The time that is left for standing down. */
+  private synchronized Duration left() {
+    return longer(Duration.ZERO, limit().minus(KEPT_FOR_CLOSING).minus(spent));
+  }
+
+  private synchronized Duration spent() {
+    return spent;
+  }
+
+  /** Several threads may wait at once, so their times do not add up. */
+  private synchronized void spend(Duration inAll) {
+    spent = longer(spent, inAll);
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return Collections.max(List.of(one, other));
   }
 }

@@ -25,7 +25,6 @@ final class Takeover {
    * Performs any pending repair, and recovers the registry.
    *
    * @param moved the records, if this master has just moved them here
-   * @param reports learns what takes the new leader out of order
    */
   static Registrar run(
       ElectorState state,
@@ -34,8 +33,8 @@ final class Takeover {
       Consumer<StandingEvent> reports)
       throws UnfitRegistryException {
     TopPackage top = TopPackage.access();
-    Setup setup = state.copy().setup(state.placement().options(), state.observers, state.calls);
-    state.calls.beginPeriod();
+    Setup setup =
+        state.copy().setup(state.placement().options(), state.observers, state.calls.forNewTerm());
     state
         .repair()
         .perform(
@@ -53,8 +52,7 @@ final class Takeover {
         LOG.info("the takeover reads all records: this storage cannot be followed");
       }
       Registrar registrar =
-          top.recover(
-              open.storage(), setup.reportingTo(reports), warm != null ? warm : version -> moved);
+          top.recover(open.storage(), setup, warm != null ? warm : version -> moved);
       LOG.info(
           "recovered {} records in {} ms",
           registrar.registry().size(),

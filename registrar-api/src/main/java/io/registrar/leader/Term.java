@@ -4,46 +4,30 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.Termination;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.ForeignCall.Place;
-import io.registrar.internal.ForeignCalls;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.commit.LeadingRegistrar;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.standing.StandingCell;
-import io.registrar.internal.standing.StandingEvent;
+import io.registrar.spi.DurationText;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
-import io.registrar.watch.Watch;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One term of leadership. It stops the listener, closes the registrar and releases the lease in
- * that order, so that no commit is in flight when the next leader starts.
- */
+/** One term of leadership, and what ends it. {@link TermEnding} has the steps of the end. */
 final class Term {
   private static final Logger LOG = LoggerFactory.getLogger(Term.class);
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
-  private static final long STOP_TIMEOUT_SECONDS = 10;
 
-  private final StandingCell.Reporter reporter;
+  final TermEnding ending;
   private final Registrar registrar;
   private final Optional<ElectionLease> lease;
-  private final LeaderListener listener;
+  private final ListenerThread listener;
   private final AfterLostLead choice;
-  private final ForeignCalls calls;
-  private final Runnable release;
-  private final CompletableFuture<TermEnd> over = new CompletableFuture<>();
-  private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
-  private final Thread master = Daemons.unstarted("leader", this::lead);
-  private final LeadHolds holds = new LeadHolds();
-  private boolean starting = true;
   private volatile Optional<PendingMove> move = Optional.empty();
 
   Term(
@@ -53,17 +37,10 @@ final class Term {
       LeaderListener listener,
       AfterLostLead choice) {
     this.registrar = registrar;
-    this.reporter = reporter;
     this.lease = lease;
-    this.listener = listener;
     this.choice = choice;
-    this.calls = TopPackage.access().behind(registrar).calls();
-    this.release =
-        OutOfMemory.retrying(
-            () ->
-                TopPackage.access()
-                    .behind(registrar)
-                    .close(() -> lease.ifPresent(ElectionLease::resign)));
+    this.ending = new TermEnding(TopPackage.access().behind(registrar), reporter, lease);
+    this.listener = new ListenerThread(listener, registrar, ending, choice);
   }
 
   Registrar registrar() {
@@ -72,7 +49,7 @@ final class Term {
 
   /** Whether the term has ended, even if its resources are not yet released. */
   boolean isOver() {
-    return over.isDone();
+    return ending.over.isDone();
   }
 
   /** Whether the storage has an election to choose a successor. */
@@ -82,21 +59,34 @@ final class Term {
 
   /** Whether the caller is the listener's thread, which the term waits for. */
   boolean isCalledByMaster() {
-    return Thread.currentThread() == master;
+    return listener.isCurrent();
   }
 
   /** Ends the term; the first reason wins. Does not block. */
   void end(TermEnd why) {
-    endFor(lease.isPresent() ? why : why.withoutElection());
+    ending.begin(lease.isPresent() ? why : why.withoutElection());
   }
 
   /** Ends the term once the work that holds the lead has ended. Does not block. */
   void endWhenReleased(TermEnd why) {
-    holds.thenEnd(() -> end(why));
+    ending.awaitHolds().thenRun(() -> end(why));
   }
 
-  Optional<Watch> hold() {
-    return isOver() ? Optional.empty() : holds.take();
+  /** The registrar gives up its own writer; any other thread that is stuck ends the term here. */
+  void endIfBeyondLimit() {
+    LeadingRegistrar inner = TopPackage.access().behind(registrar);
+    Optional<Duration> limit = inner.options().operationLimit();
+    if (limit.isPresent() && !isOver()) {
+      String beyond =
+          " within the operation limit of "
+              + DurationText.format(limit.get())
+              + "; the log shows where it is stuck";
+      inner
+          .calls()
+          .watcher
+          .beyondLimit()
+          .ifPresent(call -> end(TermEnd.blocked(call.describe() + beyond)));
+    }
   }
 
   /** Runs a task and ends the term, unless it has ended already. */
@@ -105,17 +95,6 @@ final class Term {
       first.run();
       end(why);
     }
-  }
-
-  /** Returns whether this was the first reason. */
-  private boolean endFor(TermEnd why) {
-    boolean first;
-    try {
-      reporter.accept(StandingEvent.Step.TERM_ENDING);
-    } finally { // even if the heap is full
-      first = over.complete(why);
-    }
-    return first;
   }
 
   /** Registers a move, of which only one may run at a time. */
@@ -158,33 +137,16 @@ final class Term {
 
   /** Leads until the term has ended and its resources are released. */
   TermEnd serve() {
-    try {
-      if (isOver()) { // stood down during recovery, so the listener is never started
-        return over.join();
-      }
-      master.start();
-      lease.ifPresent(held -> Daemons.start("leader-check", this::confirmWhileIdle));
-      TermEnd why = over.join();
-      interruptStart();
-      TermEnd stuck =
-          TermEnd.fault(
-              "in the master",
-              new IllegalStateException(
-                  "it has not stopped leading within " + STOP_TIMEOUT_SECONDS + " seconds"));
-      calls.enter(Place.LEADER_LISTENER, master, Duration.ZERO); // counts until the thread ends
-      return stopped
-          .completeOnTimeout(Optional.of(stuck), STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-          .join()
-          .orElse(why);
-    } finally {
-      release.run();
+    if (lease.isPresent() && !isOver()) {
+      Daemons.start("leader-check", this::confirmWhileIdle);
     }
+    return ending.finish(listener);
   }
 
   /** A lease survives a rollback of its storage, so an idle leader would serve lost records. */
   private void confirmWhileIdle() {
     CountDownLatch ended = new CountDownLatch(1);
-    over.thenRun(ended::countDown);
+    ending.over.thenRun(ended::countDown);
     long version = registrar.registry().version();
     try {
       while (!Uninterruptibly.await(Deadline.after(IDLE_CHECK), ended::await)) {
@@ -207,54 +169,5 @@ final class Term {
     } catch (RegistrarException e) {
       LOG.debug("cannot confirm leadership; the next commit will detect any fencing", e);
     }
-  }
-
-  /** Runs both listener callbacks on the leader thread. */
-  private void lead() {
-    try {
-      listener.startLeading(registrar);
-    } catch (Throwable e) {
-      try {
-        if (TopPackage.access().behind(registrar).isFailing()) {
-          // A work loop fails with its registrar, whose own end decides what comes next.
-          LOG.debug("the master's work has failed with its registrar", e);
-        } else if (endFor(TermEnd.fault("in the master, as it began to lead", e))) {
-          listenerFailed("startLeading", e);
-        } else {
-          LOG.debug("the master was interrupted", e); // expected of a listener that blocks
-        }
-      } catch (OutOfMemoryError again) {
-        end(TermEnd.UNEXPLAINED);
-      }
-    }
-    endStart();
-    TermEnd why = over.join();
-    try {
-      listener.stopLeading(why.end(choice));
-      stopped.complete(Optional.empty());
-    } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
-      try {
-        listenerFailed("stopLeading", e);
-      } finally {
-        stopped.complete(Optional.of(TermEnd.fault("in the master, as it stopped leading", e)));
-      }
-    }
-  }
-
-  private void listenerFailed(String method, Throwable failure) {
-    calls.threw(Place.LEADER_LISTENER, failure);
-    LOG.error("the listener's {} has failed, which ends the elector", method, failure);
-  }
-
-  private synchronized void interruptStart() {
-    if (starting) {
-      master.interrupt();
-    }
-  }
-
-  /** Prevents further interrupts. */
-  private synchronized void endStart() {
-    starting = false;
-    Thread.interrupted();
   }
 }

@@ -1,7 +1,7 @@
 package io.registrar.leader;
 
-import io.registrar.internal.ForeignCall.Place;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.Place;
 import io.registrar.spi.Leadership;
 import java.time.Duration;
 import org.slf4j.Logger;

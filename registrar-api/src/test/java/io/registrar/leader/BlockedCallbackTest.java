@@ -9,7 +9,6 @@ import io.registrar.Principal;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistryMove;
-import io.registrar.internal.outcome.Callbacks;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.NoteDecision;
 import io.registrar.spi.CommitUnknownException;
@@ -51,7 +50,7 @@ class BlockedCallbackTest {
   @Tag("slow")
   @Test
   void itShowsInHealthAndInTheLogUntilItReturns() {
-    try (var log = new CapturedLog(Callbacks.class.getName())) {
+    try (var log = new CapturedLog("io.registrar.internal.calls")) {
       inCallback(this::blockUntilReleased);
       await().atMost(PATIENCE).until(() -> log.stacks().contains("blockUntilReleased"));
     }

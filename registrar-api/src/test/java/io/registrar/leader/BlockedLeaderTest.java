@@ -35,7 +35,7 @@ class BlockedLeaderTest {
 
   @Test
   void itShowsInHealthAndInTheLogUntilItReturns() throws Exception {
-    try (var log = new CapturedLog("io.registrar.internal.commit");
+    try (var log = new CapturedLog("io.registrar.internal.calls");
         var elector = inMemory().options(it -> it.storeTimeout(SHORT)).start()) {
       Registrar registrar = elector.awaitLead(PATIENCE);
       var caller = new FutureTask<>(() -> registrar.applyAndWait(this::blockForACaller));
@@ -45,7 +45,7 @@ class BlockedLeaderTest {
       release.release();
 
       assertThat(explanation).contains("an operation has not returned for more than 1secs");
-      assertThat(log.stacks()).contains("blockForACaller");
+      await().atMost(PATIENCE).until(() -> log.stacks().contains("blockForACaller"));
       assertThat(caller.get().result()).isTrue();
       await().atMost(PATIENCE).until(() -> elector.health().explanation().isEmpty());
     }

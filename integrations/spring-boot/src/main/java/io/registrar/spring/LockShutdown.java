@@ -22,31 +22,25 @@ final class LockShutdown implements ApplicationListener<ContextClosedEvent>, Sma
 
   private final ApplicationContext context;
   private final BooleanSupplier stopGranting;
-  private final Runnable awaitRuns;
   private volatile @Nullable CompletableFuture<Void> standingDown;
 
   /**
    * @param stopGranting returns whether any run still holds a lock, and does not block
    */
-  LockShutdown(ApplicationContext context, BooleanSupplier stopGranting, Runnable awaitRuns) {
+  LockShutdown(ApplicationContext context, BooleanSupplier stopGranting) {
     this.context = context;
     this.stopGranting = stopGranting;
-    this.awaitRuns = awaitRuns;
   }
 
-  /** Stands down now if no run holds a lock, and otherwise in the background, after the runs. */
-  static void afterRuns(ApplicationContext context, Runnable standDown) {
+  /** Stands down now if no run holds a lock, and otherwise in the background, since it waits. */
+  static void standDown(ApplicationContext context, Runnable standDown) {
     LockShutdown locks = context.getBeanProvider(LockShutdown.class).getIfAvailable();
     if (locks == null || !locks.stopGranting.getAsBoolean()) {
       standDown.run();
     } else {
       locks.standingDown =
           CompletableFuture.runAsync(
-              () -> {
-                locks.awaitRuns.run();
-                standDown.run();
-              },
-              task -> new Thread(task, "registrar-stand-down").start());
+              standDown, task -> new Thread(task, "registrar-stand-down").start());
     }
   }
 

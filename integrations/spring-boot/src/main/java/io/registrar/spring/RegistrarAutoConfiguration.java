@@ -6,6 +6,7 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.LeaderListener;
+import io.registrar.leader.internal.StagedStop;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.record.RecordType;
 import io.registrar.spi.UnavailableException;
@@ -123,7 +124,14 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
   @Override
   public void stop() {
     LeaderElector elector = elector();
-    LockShutdown.afterRuns(context, () -> ForwardingBeans.afterWrites(context, elector::standDown));
+    LockShutdown.standDown(
+        context,
+        () -> {
+          if (elector instanceof StagedStop staged) {
+            staged.awaitHolds(); // each run of a scheduled method has one
+          }
+          ForwardingBeans.afterWrites(context, elector::standDown);
+        });
   }
 
   @Override

@@ -30,10 +30,7 @@ final class ShedLockAutoConfiguration {
 
   @Bean
   LockShutdown registrarLockShutdown(ApplicationContext context) {
-    return new LockShutdown(
-        context,
-        () -> stopGranting(context),
-        () -> ownProviders(context).forEach(RegistrarLockProvider::close));
+    return new LockShutdown(context, () -> stopGranting(context));
   }
 
   private static boolean stopGranting(ApplicationContext context) {

@@ -34,13 +34,14 @@ final class BackgroundCommit implements Runnable {
     LockSupport.unpark(writer);
   }
 
-  long startNanos() {
-    return startNanos;
+  Duration timeLeft() {
+    Duration left = timeout.minusNanos(System.nanoTime() - startNanos);
+    return left.isNegative() ? Duration.ZERO : left;
   }
 
   /** False also once the commit is late, so that the writer turns to it and can be abandoned. */
   boolean isRunning() {
-    return !hasEnded() && Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) < 0;
+    return !hasEnded() && !timeLeft().isZero();
   }
 
   /** Lets a few operations gather: waking up for each would cost their callers a system call. */

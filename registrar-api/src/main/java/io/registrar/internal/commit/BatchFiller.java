@@ -1,5 +1,6 @@
 package io.registrar.internal.commit;
 
+import io.registrar.internal.calls.CallSlot;
 import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +16,17 @@ final class BatchFiller {
   /** A smaller batch does not repay a commit of its own and the hand-over to another thread. */
   static final int LARGE = 256;
 
+  /**
+   * A renewal of a lease is stamped when it is decided, and answered with its batch. Many slow
+   * operations in one batch would use up the lease meanwhile, without any of them being a stall.
+   */
+  private static final long LONGEST_WITH_LEASES_NANOS = 250_000_000;
+
   private final CommittedState state;
   private final PendingOperations pending;
   private final WatchedSession session;
-  private final WriterMonitor monitor;
+  private final CallSlot slot;
+  private final boolean hasLeases;
 
   // Its operations are still the first pending ones, so a failure needs no care for it.
   private @Nullable PendingBatch ahead;
@@ -28,11 +36,13 @@ final class BatchFiller {
       CommittedState state,
       PendingOperations pending,
       WatchedSession session,
-      WriterMonitor monitor) {
+      CallSlot slot,
+      boolean hasLeases) {
+    this.hasLeases = hasLeases;
     this.state = state;
     this.pending = pending;
     this.session = session;
-    this.monitor = monitor;
+    this.slot = slot;
   }
 
   /**
@@ -65,11 +75,11 @@ final class BatchFiller {
    */
   void fill(PendingBatch batch, Clock clock, boolean open) {
     boolean room = true;
-    while (room && (batch.taken().size() < LARGE || isQuick(batch))) {
+    while (room && (!isLarge(batch) || isQuick(batch))) {
       if (open && pending.operations() == 0 && isQuick(batch)) {
         pending.dequeue(batch.taken().size());
       }
-      room = pending.moveFirst(batch, clock, monitor);
+      room = pending.moveFirst(batch, clock, slot);
     }
     pending.filled();
     lastSize = batch.taken().size();
@@ -84,7 +94,7 @@ final class BatchFiller {
     boolean room = true;
     while (room && commit.isRunning()) {
       if (pending.operations() > 0) {
-        room = pending.moveFirst(next, clock, monitor);
+        room = pending.moveFirst(next, clock, slot);
       } else if (!pending.dequeueOperation(inFlight.taken().size() + next.taken().size())) {
         commit.pause();
       }
@@ -94,6 +104,12 @@ final class BatchFiller {
   /** Keeps what was decided during a commit. Call only if that commit has succeeded. */
   void goOnWith(PendingBatch next) {
     ahead = next.taken().isEmpty() ? null : next;
+  }
+
+  boolean isLarge(PendingBatch batch) {
+    int size = batch.taken().size();
+    return size >= LARGE
+        || (hasLeases && size > 1 && batch.decidingNanos() > LONGEST_WITH_LEASES_NANOS);
   }
 
   private boolean isQuick(PendingBatch batch) {

@@ -1,8 +1,15 @@
 package io.registrar.internal.commit;
 
+import io.registrar.RegistrarOptions;
 import io.registrar.Termination;
+import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.calls.CallSlot;
+import io.registrar.internal.calls.ForeignCall;
+import io.registrar.internal.calls.Place;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -13,8 +20,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>That is the holder of the lock: the writer thread, or a caller who finds nothing queued. If
  * the holder is stuck in the storage, or in an embedder's code beyond the operation limit, the
- * timer abandons its call and takes the committer over for good; no other thread touches it
- * afterwards.
+ * timer gives up its call, and a new thread takes the committer over for good; no other thread
+ * touches it afterwards.
  */
 final class CommitLoop implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(CommitLoop.class);
@@ -22,8 +29,9 @@ final class CommitLoop implements Runnable {
   private final Committer committer;
   private final WatchedSession session;
   private final PendingOperations pending;
-  private final WriterMonitor monitor;
+  private final CallSlot slot;
   private final Clock clock;
+  private final Optional<Duration> limit;
   private final ReentrantLock lock;
 
   // The thread that catches a fault stores it here, without allocating. The writer thread then
@@ -31,24 +39,21 @@ final class CommitLoop implements Runnable {
   private volatile @Nullable Throwable fault;
   private final Runnable terminate = OutOfMemory.retrying(this::terminate);
 
-  // Only the timer thread uses these.
-  private @Nullable SessionFailure overdue;
-  private final Runnable overdueCheck = OutOfMemory.retrying(this::checkOverdue);
-  private @Nullable Termination stuck;
-  private final Runnable stuckCheck = OutOfMemory.retrying(this::checkStuck);
+  private volatile @Nullable ForeignCall givenUp;
 
   CommitLoop(
       Committer committer,
       WatchedSession session,
       PendingOperations pending,
-      WriterMonitor monitor,
-      Clock clock,
+      CallSlot slot,
+      RegistrarOptions options,
       ReentrantLock lock) {
     this.committer = committer;
     this.session = session;
     this.pending = pending;
-    this.monitor = monitor;
-    this.clock = clock;
+    this.slot = slot;
+    this.clock = options.clock();
+    this.limit = options.operationLimit();
     this.lock = lock;
   }
 
@@ -63,9 +68,10 @@ final class CommitLoop implements Runnable {
     } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
       fault = e;
     }
-    try (session) {
+    try (slot;
+        session) {
       try {
-        if (fault != null && !isTakenOver()) {
+        if (fault != null && !slot.isGivenUp()) {
           LOG.error("the registrar is terminating after an unexpected error", fault);
         }
       } finally {
@@ -84,7 +90,7 @@ final class CommitLoop implements Runnable {
    */
   boolean tryCommitOnCallerThread(Submission.OfOperation<?> operation) {
     if (!session.ignoresInterrupts()
-        || monitor.hasLimit()
+        || limit.isPresent()
         || pending.queue().size() > 0
         || !lock.tryLock()) {
       return false;
@@ -105,19 +111,27 @@ final class CommitLoop implements Runnable {
     return true;
   }
 
-  /** The timer thread's check, so that callers do not wait for ever for a storage that hangs. */
-  void endIfOverdue() {
-    overdueCheck.run();
-  }
-
-  /** The timer thread's check of the embedder's code. To be called once a second. */
-  void endIfStuck() {
-    stuckCheck.run();
+  /** Runs on the timer, so that callers do not wait for ever for a writer that is stuck. */
+  void giveUpIfOverdue() {
+    ForeignCall call = slot.overdue();
+    if (call == null || (call.place() != Place.STORAGE && committer.isCommitting())) {
+      return;
+    }
+    Runnable takeOver = OutOfMemory.retrying(() -> takeOverFrom(call));
+    if (slot.giveUp(call)) {
+      givenUp = call;
+      try {
+        Daemons.start("registrar-take-over", takeOver);
+      } catch (OutOfMemoryError noThread) {
+        takeOver.run();
+      }
+    }
   }
 
   /** Once the registrar has ended, waits for whichever thread closes the session. */
   void awaitSessionClosed(Thread writer, long millis) throws InterruptedException {
-    if (monitor.isGivenUp()) {
+    ForeignCall stuck = givenUp;
+    if (stuck != null && stuck.place() != Place.STORAGE) {
       session.awaitBackground(millis);
     } else {
       writer.join(millis);
@@ -144,11 +158,7 @@ final class CommitLoop implements Runnable {
   }
 
   private boolean isStopped() {
-    return fault != null || isTakenOver() || committer.hasEnded();
-  }
-
-  private boolean isTakenOver() {
-    return session.isAbandoned() || monitor.isGivenUp();
+    return fault != null || slot.isGivenUp() || committer.hasEnded();
   }
 
   /** The writer thread's last act, whatever has stopped it. */
@@ -156,7 +166,7 @@ final class CommitLoop implements Runnable {
     lock.lock();
     try {
       Throwable thrown = fault;
-      if (isTakenOver()) {
+      if (slot.isGivenUp()) {
         return;
       }
       if (thrown == null) {
@@ -164,40 +174,29 @@ final class CommitLoop implements Runnable {
       } else {
         committer.endAfter(thrown);
       }
-    } catch (WriterMonitor.GivenUp e) {
-      LOG.debug("the observer has returned after the timer ended the registrar", e);
+    } catch (CallSlot.GivenUp e) {
+      LOG.debug("the observer has returned after it was given up", e);
     } finally {
       lock.unlock();
     }
   }
 
-  private void checkStuck() {
-    if (stuck == null) {
-      Termination reason = monitor.check().map(SessionFailure::stuck).orElse(null);
-      if (reason == null || committer.isCommitting() || !monitor.giveUp()) {
-        return;
-      }
-      stuck = reason;
+  /** Logs last, because the log may be on the disk that hangs. */
+  private void takeOverFrom(ForeignCall stuck) {
+    if (stuck.place() == Place.STORAGE) {
+      SessionFailure failure = session.overdue();
+      committer.endOverdue(failure);
+      LOG.error("{}; the registrar is terminating", failure.termination().explanation());
+      return;
     }
-    Termination why = stuck;
-    LOG.error("{}; the registrar is terminating", why.explanation());
+    Termination why = SessionFailure.stuck(limit.orElseThrow());
     try {
       committer.endStuck(why);
     } catch (Throwable e) { // the commit in flight may throw here, as on the writer thread
-      LOG.error("unexpected error as the registrar terminated", e);
       committer.endAfter(e);
+      LOG.error("unexpected error as the registrar terminated", e);
     }
     session.closeInBackground();
-  }
-
-  private void checkOverdue() {
-    if (overdue == null) {
-      overdue = session.abandonIfOverdue();
-    }
-    SessionFailure failure = overdue;
-    if (failure != null) {
-      committer.endOverdue(failure);
-      LOG.error("{}; the registrar is terminating", failure.termination().explanation());
-    }
+    LOG.error("{}; the registrar is terminating", why.explanation());
   }
 }

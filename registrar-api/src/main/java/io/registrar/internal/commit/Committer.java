@@ -4,7 +4,7 @@ import io.registrar.Refusal;
 import io.registrar.RegistrarObserver.Failure;
 import io.registrar.Termination;
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.commit.WatchedSession.Abandoned;
+import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.edit.MoveCommit;
 import io.registrar.internal.expiry.Stalls;
 import io.registrar.internal.header.RegistrySuccessor;
@@ -51,7 +51,7 @@ final class Committer {
   private final BatchFiller filler;
   private final OutcomeNotifier notifier;
   private final Owner owner;
-  private final WriterMonitor monitor;
+  private final CallSlot slot;
   private final Stalls stalls;
   private final DeduplicatedWarning outage = new DeduplicatedWarning(LOG);
 
@@ -78,15 +78,15 @@ final class Committer {
       PendingOperations pending,
       OutcomeNotifier notifier,
       Owner owner,
-      WriterMonitor monitor,
+      CallSlot slot,
       Stalls stalls) {
     this.state = state;
     this.session = session;
     this.pending = pending;
-    this.filler = new BatchFiller(state, pending, session, monitor);
+    this.filler = new BatchFiller(state, pending, session, slot, stalls.matter());
     this.notifier = notifier;
     this.owner = owner;
-    this.monitor = monitor;
+    this.slot = slot;
     this.stalls = stalls;
   }
 
@@ -100,30 +100,26 @@ final class Committer {
   }
 
   /** Commits one batch, or confirms leadership if no operation is pending. */
-  void round(Clock clock) throws Abandoned {
-    stalls.roundBegunOrEnded();
+  void round(Clock clock) {
     if (pending.operations() == 0) {
       confirm();
     } else {
       commit(clock, true);
     }
-    stalls.roundBegunOrEnded();
   }
 
   /** As {@link #round}, for one operation whose caller is this thread. */
-  void roundFor(Submission.OfOperation<?> operation, Clock clock) throws Abandoned {
+  void roundFor(Submission.OfOperation<?> operation, Clock clock) {
     pending.add(List.of(operation));
     notifier.notifyInline(); // the future is unpublished, so it has no callbacks
     try {
-      stalls.roundBegunOrEnded();
       commit(clock, false);
-      stalls.roundBegunOrEnded();
     } finally {
       notifier.notifyAsync();
     }
   }
 
-  private void commit(Clock clock, boolean open) throws Abandoned {
+  private void commit(Clock clock, boolean open) {
     PendingBatch batch = filler.begin();
     taken = batch.taken();
     filler.fill(batch, clock, open);
@@ -138,7 +134,7 @@ final class Committer {
     Batch changes = state.toCommit(batch);
     sent = true;
     try {
-      if (taken.size() < BatchFiller.LARGE) {
+      if (!filler.isLarge(batch)) {
         committed(batch, changes, session.commit(changes));
       } else {
         commitAndDecideNext(batch, changes, clock);
@@ -153,14 +149,14 @@ final class Committer {
   }
 
   private void commitAndDecideNext(PendingBatch batch, Batch changes, Clock clock)
-      throws StorageException, Abandoned {
+      throws StorageException {
     PendingBatch next = batch.following();
     Overlap now = new Overlap(batch, changes, session.beginCommit(changes), next);
     overlap = now;
     try {
       filler.decideDuring(now.commit(), batch, next, clock);
     } finally { // an error in a later operation does not make this commit's outcome unknown
-      if (!monitor.isGivenUp()) {
+      if (!slot.isGivenUp()) {
         stopDeciding(now);
         awaitCommit(now);
       }
@@ -173,7 +169,7 @@ final class Committer {
     pending.restore(now.next().taken());
   }
 
-  private void awaitCommit(Overlap now) throws StorageException, Abandoned {
+  private void awaitCommit(Overlap now) throws StorageException {
     committed(now.batch(), now.changes(), session.await(now.commit()));
     endRound();
   }
@@ -213,7 +209,7 @@ final class Committer {
     }
   }
 
-  private void confirm() throws Abandoned {
+  private void confirm() {
     try {
       session.confirm();
       notifier.confirmed(pending.takeConfirmations());
@@ -266,17 +262,17 @@ final class Committer {
   /** Whether a commit may yet have an outcome, which {@link #endStuck} would miss. Thread-safe. */
   boolean isCommitting() {
     Overlap now = overlap;
-    return now != null && !now.commit().hasEnded() && !session.isOverdue(now.commit());
+    return now != null && !now.commit().hasEnded() && !session.isBackgroundBlocked();
   }
 
   /** Ends the registrar in the middle of an embedder's call that was given up. */
-  void endStuck(Termination reason) throws Abandoned {
+  void endStuck(Termination reason) {
     notifier.observeAside();
     Overlap now = overlap;
     if (now != null) {
       stopDeciding(now);
       if (!now.commit().hasEnded()) {
-        end(taken, session.overdueCommit());
+        end(taken, session.overdue());
         return;
       }
       try {

@@ -9,7 +9,9 @@ import io.registrar.Termination;
 import io.registrar.UpgradeStatus;
 import io.registrar.internal.ContextLoader;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.CallSlot;
+import io.registrar.internal.calls.CallWatcher;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.edit.SoleOperation;
 import io.registrar.internal.expiry.Expirer;
@@ -41,7 +43,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -94,26 +95,19 @@ public final class LeadingRegistrar {
                 records,
                 TimeLedger.termOf(recovered.header().history().newest(), records),
                 ExpiryRules.kindsOf(rules));
-    stalls = new Stalls(setup.types(), clock, System::nanoTime, waiting.callbacks()::running);
+    CallSlot slot = setup.calls().awaitedSlot();
+    session =
+        new WatchedSession(
+            recovered.session(), options.storeTimeout(), waiting.spinner(), setup.calls(), slot);
+    stalls = new Stalls(setup.types(), clock, System::nanoTime, () -> writesHeldUpMillis(slot));
     intake = new Intake(queue, status, stalls, setup);
     state = new CommittedState(recovered, storage, options, clock.ages());
     pending = new PendingOperations(queue, options.queueCapacity());
-    session =
-        new WatchedSession(
-            recovered.session(), options.storeTimeout(), waiting.spinner(), setup.calls());
-    var monitor = new WriterMonitor(options, setup.reports(), setup.calls());
-    var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer(), monitor);
-    var committer = new Committer(state, session, pending, notifier, status, monitor, stalls);
-    loop =
-        new CommitLoop(committer, session, pending, monitor, options.clock(), waiting.writerLock());
+    var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer(), slot);
+    var committer = new Committer(state, session, pending, notifier, status, slot, stalls);
+    loop = new CommitLoop(committer, session, pending, slot, options, waiting.writerLock());
     writer = Daemons.start("registrar-writer", loop);
-    status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
-    status.timer.scheduleWithFixedDelay(loop::endIfStuck, 1, 1, TimeUnit.SECONDS);
-    setup.calls().checkOn(status.timer);
-    if (stalls.matter()) {
-      status.timer.scheduleWithFixedDelay(
-          stalls::measure, 0, Stalls.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-    }
+    status.endDelivered.thenRun(setup.calls().watcher.every(CallWatcher.PERIOD, this::onTimer));
     expirer =
         new Expirer(
             rules, storage.usualBatch(), clock, stalls, System::nanoTime, new ExpiryWriter());
@@ -121,8 +115,24 @@ public final class LeadingRegistrar {
     if (clock.ages() instanceof TwoClocks clocks) {
       ClockReader reader = ClockReader.start(storage, options.storeTimeout(), clocks);
       status.terminated.thenRun(reader::end);
-      status.timer.scheduleWithFixedDelay(clocks::saveLags, 1, 1, TimeUnit.SECONDS);
+      status.endDelivered.thenRun(
+          setup.calls().watcher.every(Duration.ofSeconds(1), clocks::saveLags));
     }
+  }
+
+  private void onTimer() {
+    loop.giveUpIfOverdue();
+    status.watchEnd();
+    if (stalls.matter()) {
+      stalls.measure();
+    }
+  }
+
+  /** For how long the oldest call has lasted that keeps writes from being answered. */
+  private long writesHeldUpMillis(CallSlot writing) {
+    return Math.max(
+        Math.max(writing.lastedMillis(), session.backgroundMillis()),
+        waiting.callbacks().slot.lastedMillis());
   }
 
   public <R> CompletableFuture<Outcome<R>> apply(DraftOperation<R> operation, Principal principal) {
@@ -256,6 +266,15 @@ public final class LeadingRegistrar {
   public boolean isFailing() {
     Termination end = status.termination();
     return end != null && end.reason() != Termination.Reason.CLOSED;
+  }
+
+  /** Nobody can reach this registrar any more, so from now on it punishes nobody's silence. */
+  public void spareTheSilent() {
+    stalls.lastForGood();
+  }
+
+  public boolean sparesTheSilent() {
+    return stalls.lastsForGood();
   }
 
   public RegistrarOptions options() {

@@ -5,6 +5,8 @@ import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarObserver.BatchReport;
 import io.registrar.RegistrarObserver.Failure;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.calls.CallSlot;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.outcome.Callbacks;
 import io.registrar.internal.outcome.OutcomeFuture;
 import io.registrar.spi.support.Deadline;
@@ -17,23 +19,23 @@ import java.util.Optional;
 /**
  * Notifies callers and the observer. Futures complete in order on a separate thread, so callbacks
  * never delay a commit; but see {@link #notifyInline}. Called under the writer lock, or by the
- * timer once it has taken over from a writer that is stuck.
+ * thread that has taken over from a writer that is stuck.
  */
 final class OutcomeNotifier {
   private static final Duration OBSERVER_RETURNS_WITHIN = Duration.ofSeconds(1);
 
   private final Callbacks callbacks;
   private final RegistrarObserver observer;
-  private final WriterMonitor monitor;
+  private final CallSlot slot;
 
   // Written under the writer lock.
   private volatile boolean inline;
   private boolean aside;
 
-  OutcomeNotifier(Callbacks callbacks, RegistrarObserver observer, WriterMonitor monitor) {
+  OutcomeNotifier(Callbacks callbacks, RegistrarObserver observer, CallSlot slot) {
     this.callbacks = callbacks;
     this.observer = observer;
-    this.monitor = monitor;
+    this.slot = slot;
   }
 
   /** Completes operations inline from now on, because the current thread is the only caller. */
@@ -46,7 +48,7 @@ final class OutcomeNotifier {
     inline = false;
   }
 
-  /** Keeps the observer off the current thread, the timer, for which nobody could take over. */
+  /** Keeps the observer off the current thread, for which nobody could take over. */
   void observeAside() {
     aside = true;
   }
@@ -117,11 +119,11 @@ final class OutcomeNotifier {
           });
       return;
     }
-    monitor.enter();
+    slot.enter(Place.OBSERVER);
     try {
       call.run();
     } finally {
-      monitor.leave();
+      slot.leave();
     }
   }
 

@@ -2,6 +2,8 @@ package io.registrar.internal.commit;
 
 import io.registrar.Refusal;
 import io.registrar.internal.audit.AuditRing;
+import io.registrar.internal.calls.CallSlot;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.MoveCommit;
 import io.registrar.internal.edit.SoleOperation;
@@ -81,22 +83,18 @@ final class PendingBatch {
    * Decides an operation on the state so far, and takes it into the batch if it fits. {@link
    * #taken} changes only outside the watched call, because the timer may be reading it by then.
    */
-  Fit offer(Submission.OfOperation<?> submission, Clock clock, WriterMonitor monitor) {
+  Fit offer(Submission.OfOperation<?> submission, Clock clock, CallSlot slot) {
     if (closed || !tokens.hasRoom() || (submission.isSole() && (ahead || !taken.isEmpty()))) {
       return Fit.FULL;
     }
     closed = submission.isSole();
     long start = System.nanoTime();
     Fit fit;
-    if (submission.isSole()) { // a move's last copy may be long, and has timeouts of its own
+    slot.enter(closed ? Place.LAST_COPY : Place.OPERATION);
+    try {
       fit = decide(submission, clock.instant());
-    } else {
-      monitor.enter();
-      try {
-        fit = decide(submission, clock.instant());
-      } finally {
-        monitor.leave();
-      }
+    } finally {
+      slot.leave();
     }
     if (fit == Fit.TAKEN) {
       taken.add(submission);

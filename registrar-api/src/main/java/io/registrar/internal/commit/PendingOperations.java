@@ -1,5 +1,6 @@
 package io.registrar.internal.commit;
 
+import io.registrar.internal.calls.CallSlot;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -82,10 +83,10 @@ final class PendingOperations {
    * Moves the first operation into a batch. Returns false if there is none or it does not fit;
    * after {@link #putBack}, only one fits.
    */
-  boolean moveFirst(PendingBatch batch, Clock clock, WriterMonitor monitor) {
+  boolean moveFirst(PendingBatch batch, Clock clock, CallSlot slot) {
     if (operations.isEmpty()
         || (oneByOne > 0 && !batch.taken().isEmpty())
-        || batch.offer(operations.getFirst(), clock, monitor) == PendingBatch.Fit.FULL) {
+        || batch.offer(operations.getFirst(), clock, slot) == PendingBatch.Fit.FULL) {
       return false;
     }
     operations.removeFirst();

@@ -2,27 +2,21 @@ package io.registrar.internal.commit;
 
 import io.registrar.Termination;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.header.RegistrySuccessor;
-import io.registrar.internal.outcome.Callbacks;
 import io.registrar.internal.outcome.OutcomeFuture;
 import io.registrar.internal.outcome.SharedFuture;
 import io.registrar.internal.outcome.Waiting;
 import io.registrar.internal.recovery.Setup;
-import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.WitnessUpdater;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
-import io.registrar.spi.support.Deadline;
-import io.registrar.spi.support.Uninterruptibly;
 import io.registrar.watch.internal.LatestRegistry;
 import io.registrar.watch.internal.Lineage;
-import java.time.Duration;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,38 +26,28 @@ import org.jspecify.annotations.Nullable;
 final class RegistrarStatus implements Committer.Owner {
   private static final long WITNESS_BEFORE_END_MILLIS = 1_000;
 
-  final ScheduledExecutorService timer = Daemons.scheduler("registrar-timer");
-  final Waiting waiting = new Waiting();
+  final Waiting waiting;
   final LatestRegistry latest = new LatestRegistry();
   final CountDownLatch ended = new CountDownLatch(1);
-  final OutcomeFuture<Termination> terminated = new OutcomeFuture<>(waiting);
-  final SharedFuture<Termination> forCallers = new SharedFuture<>(terminated);
+  final OutcomeFuture<Termination> terminated;
+  final SharedFuture<Termination> forCallers;
 
-  private final CountDownLatch endDelivered = new CountDownLatch(1);
+  final CompletableFuture<Boolean> endDelivered = new CompletableFuture<>();
   private final WitnessUpdater witness;
   private final LatestRegistry electorsCopy;
-  private final ForeignCalls foreign;
   private volatile Registry registry;
   private volatile @Nullable Termination termination;
+  private boolean endWatched; // confined to the timer
 
   RegistrarStatus(Registry recovered, WitnessUpdater witness, Setup setup) {
     this.registry = recovered;
     this.witness = witness;
-    this.foreign = setup.calls();
+    waiting = new Waiting(setup.calls());
+    terminated = new OutcomeFuture<>(waiting);
+    forCallers = new SharedFuture<>(terminated);
     this.electorsCopy = setup.latest();
     latest.read(latest.mark(), recovered, Lineage.NONE);
     waiting.callbacks().start();
-    Runnable check =
-        OutOfMemory.retrying(
-            () ->
-                setup
-                    .reports()
-                    .accept(
-                        new StandingEvent.CallbackChecked(
-                            waiting.callbacks().check()
-                                ? Optional.of(Callbacks.LIMIT)
-                                : Optional.empty())));
-    timer.scheduleWithFixedDelay(check, 1, 1, TimeUnit.SECONDS);
   }
 
   Registry registry() {
@@ -96,9 +80,7 @@ final class RegistrarStatus implements Committer.Owner {
 
   @Override
   public void ended(Termination why) {
-    if (!timer.isShutdown()) {
-      timer.execute(OutOfMemory.retrying(() -> deliverEndIfBlocked(why)));
-      timer.shutdown();
+    if (ended.getCount() > 0) {
       witness.end();
     }
     waiting.callbacks().end(() -> deliverEnd(why));
@@ -110,15 +92,24 @@ final class RegistrarStatus implements Committer.Owner {
     settleEnd(why);
     terminated.deliver();
     forCallers.deliver();
-    endDelivered.countDown();
+    endDelivered.complete(true);
+  }
+
+  /** Runs on the timer. The end is queued behind the callbacks, which may take long. */
+  void watchEnd() {
+    Termination why = termination;
+    if (why != null && ended.getCount() == 0 && !endDelivered.isDone() && !endWatched) {
+      Daemons.start("registrar-end", OutOfMemory.retrying(() -> deliverEndIfBlocked(why)));
+      endWatched = true;
+    }
   }
 
   /** A master that never heard of the end would keep its lease, and nobody else could lead. */
   private void deliverEndIfBlocked(Termination why) {
     settleEnd(why);
-    while (!Uninterruptibly.await(Deadline.after(Duration.ofSeconds(1)), endDelivered::await)) {
-      if (waiting.callbacks().check()) {
-        waiting.callbacks().handTo(foreign);
+    while (!endDelivered.isDone()) {
+      LockSupport.parkNanos(CallWatcher.PERIOD.toNanos());
+      if (waiting.callbacks().slot.isBlocked()) {
         deliverEnd(why);
       }
     }

@@ -1,9 +1,10 @@
 package io.registrar.internal.commit;
 
 import io.registrar.internal.Daemons;
-import io.registrar.internal.ForeignCall;
-import io.registrar.internal.ForeignCall.Place;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.CallSlot;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.Verdict;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Patience;
 import io.registrar.spi.SharedArrays;
@@ -14,56 +15,44 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The storage session, with a way out of a call that overruns its timeout against the contract.
- *
- * <p>Each call has exactly one ending. Either it returns to the writer, or the timer abandons it
- * first; then the writer gets {@link Abandoned}, whatever the storage answers later.
+ * The storage session, whose calls are noted in the writer's slot. If one overruns its timeout
+ * against the contract, it is given up; the writer then gets {@link CallSlot.GivenUp}, whatever the
+ * storage answers later.
  */
 final class WatchedSession implements AutoCloseable {
-  /** How long a call may exceed its timeout before the storage is abandoned. */
-  private static final Duration GRACE = Duration.ofSeconds(5);
-
-  private static final Call ABANDONED = new Call(false, 0);
-
   private final StorageSession session;
   private final Duration timeout;
-  private final Duration overdueAfter;
   private final Patience spinner;
   private final ForeignCalls calls;
-  private final AtomicReference<@Nullable Call> inFlight = new AtomicReference<>();
+  private final CallSlot writer;
+  private final CallSlot inBackground;
   private final ExecutorService background =
       Executors.newSingleThreadExecutor(Daemons.named("registrar-commit"));
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile long lastCommitNanos;
   private volatile Duration commitTimeout;
-
-  /** The timer has given up on the call, and answers all callers itself. */
-  static final class Abandoned extends Exception {
-    private static final long serialVersionUID = 1;
-  }
+  private volatile boolean confirming;
 
   /** A commit that is durable. */
   record Durable(long version, Duration took) {}
 
-  private record Call(boolean isCommit, long startNanos) {
-    Duration age() {
-      return Duration.ofNanos(System.nanoTime() - startNanos);
-    }
-  }
-
   /**
    * @param spinner is told how long commits take
    */
-  WatchedSession(StorageSession session, Duration timeout, Patience spinner, ForeignCalls calls) {
+  WatchedSession(
+      StorageSession session,
+      Duration timeout,
+      Patience spinner,
+      ForeignCalls calls,
+      CallSlot writer) {
     this.calls = calls;
+    this.writer = writer;
+    this.inBackground = calls.slot();
     this.session = session;
     this.timeout = timeout;
     this.commitTimeout = timeout;
-    this.overdueAfter = timeout.plus(GRACE);
     this.spinner = spinner;
     background.execute(() -> {}); // starts it now: later the system may have no thread to give
   }
@@ -73,73 +62,73 @@ final class WatchedSession implements AutoCloseable {
     commitTimeout = most.compareTo(timeout) < 0 ? most : timeout;
   }
 
-  Durable commit(Batch batch) throws StorageException, Abandoned {
-    Call call = begin(true);
-    try {
-      return timed(batch);
-    } finally {
-      end(call);
-    }
+  Durable commit(Batch batch) throws StorageException {
+    return commit(batch, writer);
   }
 
-  /** Begins a commit on another thread. The timer can abandon it only during {@link #await}. */
+  /** Begins a commit on another thread. It can be given up only during {@link #await}. */
   BackgroundCommit beginCommit(Batch batch) {
-    BackgroundCommit commit = new BackgroundCommit(() -> timed(batch), timeout);
+    BackgroundCommit commit = new BackgroundCommit(() -> commit(batch, inBackground), timeout);
     background.execute(commit);
     return commit;
   }
 
-  Durable await(BackgroundCommit commit) throws StorageException, Abandoned {
-    Call call = new Call(true, commit.startNanos());
-    inFlight.set(call);
+  Durable await(BackgroundCommit commit) throws StorageException {
+    if (commit.hasEnded()) {
+      return commit.await();
+    }
+    writer.enter(Place.STORAGE, Thread.currentThread(), commit.timeLeft());
     try {
       return commit.await();
     } finally {
-      end(call);
+      writer.leave();
     }
   }
 
-  private Durable timed(Batch batch) throws StorageException {
+  private Durable commit(Batch batch, CallSlot slot) throws StorageException {
     long start = System.nanoTime();
-    long version =
-        calls.make(
-            Place.STORAGE, timeout, () -> SharedArrays.commit(session, batch, commitTimeout));
+    long version;
+    slot.enter(Place.STORAGE, Thread.currentThread(), timeout);
+    try {
+      version = SharedArrays.commit(session, batch, commitTimeout);
+    } catch (RuntimeException | Error e) {
+      calls.threw(Place.STORAGE, e);
+      throw e;
+    } finally {
+      slot.leave();
+    }
     long took = System.nanoTime() - start;
     spinner.took(took);
     lastCommitNanos = took;
     return new Durable(version, Duration.ofNanos(took));
   }
 
-  void confirm() throws StorageException, Abandoned {
-    Call call = begin(false);
-    try (ForeignCall watched = calls.enter(Place.STORAGE, Thread.currentThread(), timeout)) {
+  void confirm() throws StorageException {
+    confirming = true;
+    writer.enter(Place.STORAGE, Thread.currentThread(), timeout);
+    try {
       session.confirm(timeout);
     } finally {
-      end(call);
+      writer.leave();
+      confirming = false;
     }
   }
 
-  /** Abandons the call in flight if it is overdue, and returns the failure to report. */
-  @Nullable SessionFailure abandonIfOverdue() {
-    Call call = inFlight.get();
-    if (call == null || call == ABANDONED || call.age().compareTo(overdueAfter) < 0) {
-      return null;
-    }
-    SessionFailure failure =
-        call.isCommit ? overdueCommit() : SessionFailure.overdueConfirmation(overdueAfter, timeout);
-    return inFlight.compareAndSet(call, ABANDONED) ? failure : null;
+  /** The failure to report once a call has been given up. */
+  SessionFailure overdue() {
+    Duration waited = timeout.plus(Verdict.BLOCKED_AFTER);
+    return confirming
+        ? SessionFailure.overdueConfirmation(waited, timeout)
+        : SessionFailure.overdueCommit(waited, timeout);
   }
 
-  boolean isOverdue(BackgroundCommit commit) {
-    return new Call(true, commit.startNanos()).age().compareTo(overdueAfter) >= 0;
+  boolean isBackgroundBlocked() {
+    return inBackground.isBlocked();
   }
 
-  SessionFailure overdueCommit() {
-    return SessionFailure.overdueCommit(overdueAfter, timeout);
-  }
-
-  boolean isAbandoned() {
-    return inFlight.get() == ABANDONED;
+  /** For how long the commit in the background has lasted; zero if there is none. */
+  long backgroundMillis() {
+    return inBackground.lastedMillis();
   }
 
   boolean ignoresInterrupts() {
@@ -159,7 +148,7 @@ final class WatchedSession implements AutoCloseable {
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
-      background.shutdown();
+      endBackground();
       closeSession();
     }
   }
@@ -168,27 +157,20 @@ final class WatchedSession implements AutoCloseable {
   void closeInBackground() {
     if (closed.compareAndSet(false, true)) {
       background.execute(this::closeSession);
-      background.shutdown();
+      endBackground();
     }
   }
 
+  private void endBackground() {
+    background.execute(inBackground::close);
+    background.shutdown();
+  }
+
   private void closeSession() {
-    calls.run(Place.STORAGE, GRACE, session::close);
+    calls.run(Place.STORAGE, Verdict.BLOCKED_AFTER, session::close);
   }
 
   void awaitBackground(long millis) throws InterruptedException {
     background.awaitTermination(millis, TimeUnit.MILLISECONDS);
-  }
-
-  private Call begin(boolean isCommit) {
-    Call call = new Call(isCommit, System.nanoTime());
-    inFlight.set(call);
-    return call;
-  }
-
-  private void end(Call call) throws Abandoned {
-    if (!inFlight.compareAndSet(call, null)) {
-      throw new Abandoned();
-    }
   }
 }

@@ -5,9 +5,9 @@ import io.registrar.Refusal;
 import io.registrar.RegistrarException;
 import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.ForeignCall;
-import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryQueue.Stamped;
 import io.registrar.internal.time.TermClock;
@@ -255,9 +255,7 @@ public final class Expirer {
 
   private void failed(Removal<?> removal, Throwable why) {
     removal.due().forEach(removal.queue()::failed);
-    writer
-        .calls()
-        .threw(ForeignCall.Place.ON_EXPIRY, Causes.find(why, Throwable.class).orElse(why));
+    writer.calls().threw(Place.ON_EXPIRY, Causes.find(why, Throwable.class).orElse(why));
     RecordKey first = removal.queue().rule.type().key(removal.due().get(0).id());
     if (mayWarn(first.kind())) {
       LOG.warn("the expired record {} cannot be removed; it is tried again", first, why);

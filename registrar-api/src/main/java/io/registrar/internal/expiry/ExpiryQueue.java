@@ -1,7 +1,7 @@
 package io.registrar.internal.expiry;
 
-import io.registrar.internal.ForeignCall;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.expiry.Overdue.Why;
 import io.registrar.internal.time.Cutoff;
 import io.registrar.internal.time.Millis;
@@ -258,7 +258,7 @@ final class ExpiryQueue<V> {
   }
 
   private Optional<Stamped> read(Records records, String id) {
-    return calls.make(ForeignCall.Place.STAMP, Duration.ZERO, () -> stampOf(records, id));
+    return calls.make(Place.STAMP, Duration.ZERO, () -> stampOf(records, id));
   }
 
   private Optional<Stamped> stampOf(Records records, String id) {

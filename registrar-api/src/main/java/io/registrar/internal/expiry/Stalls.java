@@ -7,49 +7,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
  * Measures the times in which the leader could take no writes, and so knows which types are in
- * their {@link Grace}. Writes either wait or they fail. They wait for a paused process, for a round
- * of the writer that does not end, and for a callback that holds back their answers.
+ * their {@link Grace}. Writes either wait or they fail. They wait for a paused process, or for one
+ * call that the watcher of calls has seen to last: an operation, a commit or a callback.
  *
  * <p>Each query first accounts for the time that has passed. After a pause, the answer therefore
  * does not depend on which thread wakes first. Thread-safe; no method blocks.
  */
 public final class Stalls {
-  /** How often {@link #measure} must be called. A longer time between two calls is a pause. */
-  public static final long PERIOD_MILLIS = 100;
-
   /** While writes fail, one is tried this often. They may have worked since the last failure. */
   private static final long TRIED_WITHIN_MILLIS = 1_200;
 
   private final TermClock clock;
-  private final LongSupplier callback;
+  private final LongSupplier heldUp;
   private final LongSupplier nanoTime;
   private final Map<String, Grace> graces = new HashMap<>();
 
-  // The count is odd during a round. Sampling it spares each write a clock reading and a lock.
-  private final AtomicLong rounds = new AtomicLong();
   private volatile boolean failing;
+  private volatile boolean forGood;
 
   // Guarded by this.
   private long measuredNanos;
   private long measuredLed;
-  private long measuredRound;
-  private long measuredCallback;
+  private long measuredHeld;
   private long waited;
-  private long heldBack;
   private long sinceFailure;
   private boolean countsWaits = true;
 
   /**
-   * @param callback gives the number of the callback that is running, or 0
+   * @param heldUp for how many milliseconds the call that holds up writes has lasted, or 0
    */
   public Stalls(
-      List<RecordType<?>> types, TermClock clock, LongSupplier nanoTime, LongSupplier callback) {
-    this.callback = callback;
+      List<RecordType<?>> types, TermClock clock, LongSupplier nanoTime, LongSupplier heldUp) {
+    this.heldUp = heldUp;
     this.clock = clock;
     this.nanoTime = nanoTime;
     measuredNanos = nanoTime.getAsLong();
@@ -65,9 +58,13 @@ public final class Stalls {
     return !graces.isEmpty();
   }
 
-  /** To be called by the writer before and after each round. */
-  public void roundBegunOrEnded() {
-    rounds.setRelease(rounds.getPlain() + 1);
+  /** The term takes no more requests, so no record of any type may expire in it. */
+  public void lastForGood() {
+    forGood = true;
+  }
+
+  public boolean lastsForGood() {
+    return forGood;
   }
 
   /** A write has failed, or found the queue full. Writes count as failing until one commits. */
@@ -107,7 +104,7 @@ public final class Stalls {
   }
 
   boolean isInGrace(String kind) {
-    return hasGrace(kind) && holds(Objects.requireNonNull(graces.get(kind)));
+    return forGood || (hasGrace(kind) && holds(Objects.requireNonNull(graces.get(kind))));
   }
 
   private synchronized boolean holds(Grace grace) {
@@ -119,7 +116,10 @@ public final class Stalls {
     countsWaits = false;
   }
 
-  /** Accounts for the time since the last call, and returns for how long the term has lasted. */
+  /**
+   * Accounts for the time since the last call, and returns for how long the term has lasted. It is
+   * called ten times a second, so a longer time is a pause of the process.
+   */
   public synchronized long measure() {
     long nanos = nanoTime.getAsLong();
     long now = clock.led();
@@ -128,29 +128,21 @@ public final class Stalls {
     long real = TimeUnit.NANOSECONDS.toMillis(nanos - measuredNanos) + 1;
     long waiting = countsWaits ? Math.min(passed, real) : 0;
     waited += waiting;
-    heldBack += waiting;
     long lost = failing ? Math.max(0, sinceFailure + passed - TRIED_WITHIN_MILLIS) : 0;
     sinceFailure += failing ? passed - lost : 0;
     for (Grace grace : graces.values()) {
-      grace.waited(Math.max(waited, heldBack), now);
+      grace.waited(waited, now);
       if (failing) {
         grace.failed(lost, now);
       } else {
         grace.served(passed);
       }
     }
-    long turn = callback.getAsLong();
-    if (turn != measuredCallback || turn == 0) {
-      heldBack = 0;
-    }
-    measuredCallback = turn;
-    long round = rounds.getAcquire();
-    if (round != measuredRound || round % 2 == 0) {
-      waited = 0;
-    }
+    long held = countsWaits ? heldUp.getAsLong() : 0;
+    waited = held < measuredHeld || held == 0 ? held : Math.max(held, waited);
+    measuredHeld = held;
     measuredNanos = nanos;
     measuredLed = now;
-    measuredRound = round;
     return now;
   }
 }

@@ -1,7 +1,7 @@
 package io.registrar.internal.follow;
 
 import io.registrar.RegistryState;
-import io.registrar.internal.ForeignCall.Place;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;

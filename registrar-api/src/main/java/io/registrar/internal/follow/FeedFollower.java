@@ -1,7 +1,7 @@
 package io.registrar.internal.follow;
 
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.ForeignCall;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;
@@ -111,8 +111,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
         && !end.hasPassed()
         && !latest.isClosed()
         && !Thread.currentThread().isInterrupted()
-        && setup.calls().blocked().stream()
-            .noneMatch(it -> it.place() == ForeignCall.Place.CODEC)) {
+        && setup.calls().watcher.blocked().stream().noneMatch(it -> it.place() == Place.CODEC)) {
       awaitQuietly(() -> work.stage != Stage.LOADING, end.atMost(PROBE).left());
     }
   }

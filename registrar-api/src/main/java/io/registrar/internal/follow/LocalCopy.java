@@ -3,7 +3,7 @@ package io.registrar.internal.follow;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.ContextLoader;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;

@@ -1,7 +1,7 @@
 package io.registrar.internal.follow;
 
-import io.registrar.internal.ForeignCall.Place;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.Place;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.SharedArrays;

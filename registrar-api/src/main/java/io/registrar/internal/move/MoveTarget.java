@@ -5,8 +5,11 @@ import io.registrar.RegistryHead;
 import io.registrar.RegistryImport;
 import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
-import io.registrar.internal.HangGuard;
 import io.registrar.internal.Sharing;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.HangGuard;
+import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.Verdict;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.header.StoredRegistry;
@@ -175,15 +178,17 @@ public final class MoveTarget implements AutoCloseable {
 
   /** Changes, or the end of the term, wait for this step, so a target that hangs is abandoned. */
   public void bounded(Step step) throws StorageException {
-    HangGuard.<Boolean, StorageException>limit(
-        "registrar-move",
-        timeout,
-        waited ->
-            new UnavailableException("the target took longer than " + DurationText.format(waited)),
-        () -> {
-          step.run();
-          return true;
-        });
+    String late =
+        "the target took longer than " + DurationText.format(timeout.plus(Verdict.BLOCKED_AFTER));
+    new HangGuard<StorageException>(new ForeignCalls(), hung -> new UnavailableException(late))
+        .runOne(
+            "registrar-move",
+            Place.STORAGE,
+            timeout,
+            () -> {
+              step.run();
+              return true;
+            });
   }
 
   /** Calls to the target. */

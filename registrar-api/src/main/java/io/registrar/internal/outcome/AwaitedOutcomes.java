@@ -5,7 +5,6 @@ import io.registrar.internal.OutOfMemory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
@@ -59,11 +58,6 @@ final class AwaitedOutcomes {
       leave();
       awaitOthers();
     }
-  }
-
-  /** The thread that joined the current turn last, if the turn has any candidates. */
-  synchronized Optional<Thread> innermost() {
-    return Optional.ofNullable(inTurn.peekLast());
   }
 
   private synchronized void leave() {

@@ -1,5 +1,6 @@
 package io.registrar.internal.outcome;
 
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.spi.Patience;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -11,8 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * @param writerLock whose holder cannot wait at all
  */
 public record Waiting(Patience spinner, Callbacks callbacks, ReentrantLock writerLock) {
-  public Waiting() {
-    this(new Patience(), new Callbacks(), new ReentrantLock());
+  public Waiting(ForeignCalls calls) {
+    this(new Patience(), new Callbacks(calls), new ReentrantLock());
   }
 
   /**

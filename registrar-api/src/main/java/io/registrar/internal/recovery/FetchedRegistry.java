@@ -1,7 +1,7 @@
 package io.registrar.internal.recovery;
 
-import io.registrar.internal.ForeignCall.Place;
-import io.registrar.internal.HangGuard;
+import io.registrar.internal.calls.HangGuard;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.Unreadable;

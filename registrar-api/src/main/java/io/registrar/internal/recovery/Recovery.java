@@ -2,9 +2,10 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
-import io.registrar.internal.ForeignCall;
-import io.registrar.internal.ForeignCall.Place;
-import io.registrar.internal.HangGuard;
+import io.registrar.internal.calls.ForeignCall;
+import io.registrar.internal.calls.HangGuard;
+import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.Verdict;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
@@ -54,7 +55,7 @@ public final class Recovery {
   private final Setup setup;
   private final KnownRecords warm;
   private final boolean clockTrusted;
-  private final HangGuard<UnfitRegistryException> guard = new HangGuard<>();
+  private final HangGuard<UnfitRegistryException> guard;
 
   private Recovery(Storage storage, Setup setup, KnownRecords warm, boolean clockTrusted) {
     this.clockTrusted = clockTrusted;
@@ -62,6 +63,7 @@ public final class Recovery {
     this.options = setup.options();
     this.setup = setup;
     this.warm = warm;
+    this.guard = new HangGuard<>(setup.calls(), this::givenUp);
   }
 
   /**
@@ -81,14 +83,16 @@ public final class Recovery {
       throws UnfitRegistryException {
     warm.prepare();
     Recovery recovery = new Recovery(storage, setup, warm, clockTrusted);
-    recovery.guard.abandonIf(recovery::blockedBeyondLimit);
-    return recovery.guard.run("registrar-recovery", () -> recovery.recover(start), release);
+    return recovery.guard.run("registrar-recovery", () -> recovery.recover(start), release, true);
   }
 
-  private Optional<UnfitRegistryException> blockedBeyondLimit() {
-    return options
-        .operationLimit()
-        .flatMap(limit -> setup.calls().beyond(limit).map(call -> blocked(call, limit)));
+  private UnfitRegistryException givenUp(ForeignCall call) {
+    Duration waited = call.allowed().plus(Verdict.BLOCKED_AFTER);
+    return switch (call.place()) {
+      case STORAGE -> storageHangs(waited);
+      case WITNESS -> witnessHangs(waited);
+      default -> blocked(call, options.operationLimit().orElseThrow());
+    };
   }
 
   private static UnfitRegistryException blocked(ForeignCall call, Duration limit) {
@@ -137,28 +141,22 @@ public final class Recovery {
       setup.latest().read(mark, led.registry(), new HeaderLineage(led.header()));
       return start.apply(led);
     } catch (StorageException | UnfitRegistryException | RuntimeException | Error e) {
-      guard.cleanUp(options.storeTimeout(), Recovery::storageHangs, session::close);
+      guard.cleanUp(options.storeTimeout(), session::close);
       throw e;
     }
   }
 
   private <T> T reading(HangGuard.Call<T, StorageException> call) throws StorageException {
-    return calling(options.fetchTimeout(), call);
+    return guard.watch(Place.STORAGE, options.fetchTimeout(), call);
   }
 
   private <T> T writing(HangGuard.Call<T, StorageException> call) throws StorageException {
-    return calling(options.storeTimeout(), call);
-  }
-
-  private <T> T calling(Duration timeout, HangGuard.Call<T, StorageException> call)
-      throws StorageException {
-    return guard.watch(
-        timeout, Recovery::storageHangs, () -> setup.calls().make(Place.STORAGE, timeout, call));
+    return guard.watch(Place.STORAGE, options.storeTimeout(), call);
   }
 
   private <T> T onWitness(HangGuard.Call<T, UnfitRegistryException> call)
       throws UnfitRegistryException {
-    return guard.watch(options.storeTimeout(), this::witnessHangs, call);
+    return guard.watch(Place.WITNESS, options.storeTimeout(), call);
   }
 
   private static UnfitRegistryException storageHangs(Duration waited) {

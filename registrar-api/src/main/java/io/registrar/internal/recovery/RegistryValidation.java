@@ -42,7 +42,8 @@ public final class RegistryValidation {
         options.witness().isPresent() && storage.capabilities().contains(Capability.DURABLE);
     return new RegistryValidation(
         witnessed
-            ? Optional.of(WitnessCheck.of(new WitnessFile(options.witness().get()), storage))
+            ? Optional.of(
+                WitnessCheck.of(new WitnessFile(options.witness().get()), storage, setup.calls()))
             : Optional.empty(),
         setup.newestLevel());
   }

@@ -2,14 +2,12 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.ForeignCall;
-import io.registrar.internal.ForeignCalls;
-import io.registrar.internal.standing.StandingEvent;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.Place;
 import io.registrar.record.RecordType;
 import io.registrar.watch.internal.LatestRegistry;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
 /**
  * The options, and what goes with them inside the library.
@@ -18,7 +16,6 @@ import java.util.function.Consumer;
  * @param latest learns of every state that this master reads or commits
  * @param observer gets the registrar's events, in place of the options' own
  * @param calls watches the calls of code that is not ours
- * @param reports learns what takes a leader out of order
  * @param types those whose records must be readable, and may expire
  */
 public record Setup(
@@ -27,7 +24,6 @@ public record Setup(
     LatestRegistry latest,
     RegistrarObserver observer,
     ForeignCalls calls,
-    Consumer<StandingEvent> reports,
     List<RecordType<?>> types) {
   public Setup(
       RegistrarOptions options,
@@ -35,27 +31,17 @@ public record Setup(
       LatestRegistry latest,
       RegistrarObserver observer,
       ForeignCalls calls) {
-    this(options, newestLevel, latest, observer, calls, event -> {}, options.types());
-  }
-
-  public Setup reportingTo(Consumer<StandingEvent> elector) {
-    return new Setup(options, newestLevel, latest, observer, calls, elector, types);
+    this(options, newestLevel, latest, observer, calls, options.types());
   }
 
   /** For a registrar that decodes no record, and whose states nobody else may see. */
   public Setup forRepair() {
     return new Setup(
-        options,
-        newestLevel,
-        new LatestRegistry(),
-        RegistrarObserver.NONE,
-        calls,
-        event -> {},
-        List.of());
+        options, newestLevel, new LatestRegistry(), RegistrarObserver.NONE, calls, List.of());
   }
 
   /** Runs the decoding of one of an embedder's records. */
   public Executor decoding() {
-    return task -> calls.run(ForeignCall.Place.CODEC, task);
+    return task -> calls.run(Place.CODEC, task);
   }
 }

@@ -104,7 +104,7 @@ public record Standing(
     } else if (event instanceof StandingEvent.ThreadEnded thread) {
       return with(Kind.THREAD_ENDED.of(thread.name()));
     } else if (event instanceof StandingEvent.CallBlocked call) {
-      return with(Kind.CALL_BLOCKED.of(call.what()));
+      return with(call.trouble());
     } else if (event instanceof StandingEvent.Declared declared) {
       return with(Kind.DECLARED.of(declared.why()));
     } else if (event instanceof StandingEvent.FileDeleted deleted) {
@@ -131,14 +131,9 @@ public record Standing(
   }
 
   private Standing asLeader(StandingEvent event) {
-    if (event instanceof StandingEvent.CallbackChecked callback) {
-      return set(Kind.CALLBACK_BLOCKED, callback.blockedBeyond());
-    } else if (event instanceof StandingEvent.OperationChecked operation) {
-      return set(Kind.OPERATION_BLOCKED, operation.blockedBeyond());
-    } else if (event instanceof StandingEvent.AttemptEnded) {
-      return anew(Phase.STANDING_BY).after(event);
-    }
-    return this;
+    return event instanceof StandingEvent.AttemptEnded
+        ? anew(Phase.STANDING_BY).after(event)
+        : this;
   }
 
   private Standing asStandby(StandingEvent event) {

@@ -29,6 +29,10 @@ public final class StandingCell {
     return present.apply(now);
   }
 
+  public Standing.Phase phase() {
+    return now.phase();
+  }
+
   public synchronized void report(StandingEvent event) {
     now = now.after(event);
     notifyAll();

@@ -61,18 +61,8 @@ public sealed interface StandingEvent {
   /** An opening, a takeover or a term has ended, and the master stands by. */
   record AttemptEnded(String why) implements StandingEvent {}
 
-  /**
-   * @param blockedBeyond the limit that the running callback has passed; empty if none has
-   */
-  record CallbackChecked(Optional<String> blockedBeyond) implements StandingEvent {}
-
-  /**
-   * @param blockedBeyond the limit that the running operation has passed; empty if none has
-   */
-  record OperationChecked(Optional<String> blockedBeyond) implements StandingEvent {}
-
   /** A call of code that is not ours has blocked, and keeps this master from serving. */
-  record CallBlocked(String what) implements StandingEvent {}
+  record CallBlocked(Trouble trouble) implements StandingEvent {}
 
   /** The embedder has declared this master out of order. */
   record Declared(String why) implements StandingEvent {}

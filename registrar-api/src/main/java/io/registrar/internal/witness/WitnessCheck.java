@@ -2,7 +2,9 @@ package io.registrar.internal.witness;
 
 import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
-import io.registrar.internal.HangGuard;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.HangGuard;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.spi.Storage;
@@ -21,19 +23,22 @@ public final class WitnessCheck {
 
   private final WitnessFile witness;
   private final Storage storage;
+  private final ForeignCalls calls;
   private final Optional<LastSeen> last;
 
-  private WitnessCheck(WitnessFile witness, Storage storage, Optional<LastSeen> last) {
+  private WitnessCheck(
+      WitnessFile witness, Storage storage, Optional<LastSeen> last, ForeignCalls calls) {
+    this.calls = calls;
     this.witness = witness;
     this.storage = storage;
     this.last = last;
   }
 
-  public static WitnessCheck of(WitnessFile witness, Storage storage)
+  public static WitnessCheck of(WitnessFile witness, Storage storage, ForeignCalls calls)
       throws UnfitRegistryException {
     Optional<LastSeen> last = witness.lastInAnyBackend();
     last.filter(witness::isSameBackend).ifPresent(seen -> storage.recall(seen.remembered()));
-    return new WitnessCheck(witness, storage, last);
+    return new WitnessCheck(witness, storage, last, calls);
   }
 
   /** Only a machine that knows no registry may found one. */
@@ -192,8 +197,8 @@ public final class WitnessCheck {
   private boolean onDisk(HangGuard.Call<Boolean, IOException> write)
       throws UnwritableWitnessException {
     try {
-      return HangGuard.limit(
-          "registrar-witness", Duration.ZERO, waited -> new IOException("its disk hangs"), write);
+      return new HangGuard<>(calls, hung -> new IOException("its disk hangs"))
+          .runOne("registrar-witness", Place.WITNESS, Duration.ZERO, write);
     } catch (IOException e) {
       throw new UnwritableWitnessException(witness.file(), e);
     }

@@ -3,6 +3,7 @@ package io.registrar.internal.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Principal;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.outcome.Waiting;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -59,8 +60,9 @@ class SubmissionQueueTest {
   void aCommitTakesOnNoConfirmationAndNothingBeyondTheCapacity() {
     SubmissionQueue queue = new SubmissionQueue(10);
     PendingOperations pending = new PendingOperations(queue, 10);
-    queue.offer(new Submission.OfOperation<>(edit -> 0, Principal.MASTER, new Waiting()));
-    queue.offer(new Submission.OfConfirmation(new Waiting()));
+    queue.offer(
+        new Submission.OfOperation<>(edit -> 0, Principal.MASTER, new Waiting(new ForeignCalls())));
+    queue.offer(new Submission.OfConfirmation(new Waiting(new ForeignCalls())));
     assertThat(pending.dequeueOperation(10)).isFalse();
     assertThat(pending.dequeueOperation(9)).isTrue();
     assertThat(pending.dequeueOperation(0)).isFalse();
@@ -68,6 +70,6 @@ class SubmissionQueueTest {
   }
 
   private boolean offer() {
-    return queue.offer(new Submission.OfConfirmation(new Waiting()));
+    return queue.offer(new Submission.OfConfirmation(new Waiting(new ForeignCalls())));
   }
 }

@@ -11,7 +11,7 @@ import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.time.ClockLags;

@@ -31,6 +31,7 @@ final class SimulatedWriter {
   private Around around;
   private Records records;
   private Runnable inFlight;
+  private long callBegun = -1;
   private Optional<Stalls> stalls = Optional.empty();
   private long blockedUntil;
   private long failingUntil;
@@ -72,6 +73,11 @@ final class SimulatedWriter {
 
   void surround(Around each) {
     around = each;
+  }
+
+  /** What the watcher of calls would say of the running operation or commit. */
+  long heldUpMillis() {
+    return callBegun < 0 ? 0 : time.now() - callBegun;
   }
 
   void reportTo(Stalls library) {
@@ -128,7 +134,7 @@ final class SimulatedWriter {
   }
 
   private void decide() {
-    stalls.ifPresent(Stalls::roundBegunOrEnded);
+    callBegun = time.now();
     decideAfterBlock();
   }
 
@@ -159,6 +165,7 @@ final class SimulatedWriter {
           records = decided;
           oracle.committed(changes);
         };
+    callBegun = time.now();
     time.after(commitMillis, () -> commit(answers, writes));
   }
 
@@ -173,7 +180,7 @@ final class SimulatedWriter {
     if (writes && !fails) {
       stalls.ifPresent(Stalls::committed);
     }
-    stalls.ifPresent(Stalls::roundBegunOrEnded);
+    callBegun = -1;
     List<Queued<?>> batch = List.copyOf(unanswered.subList(0, answers.size()));
     unanswered.subList(0, answers.size()).clear();
     if (!unanswered.isEmpty()) {

@@ -3,7 +3,7 @@ package io.registrar.internal.expiry;
 import io.registrar.Ages;
 import io.registrar.Outcome;
 import io.registrar.Refusal;
-import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.time.ClockLags;
@@ -44,7 +44,7 @@ final class TermUnderTest {
     }
     ClockLags lags = ClockLags.of(writer.records(), nanoTime, writer::submit);
     clock = new MeasuringClock(wall, nanoTime, lags, writer.records(), "" + number, kinds);
-    stalls = new Stalls(types, clock, nanoTime, () -> 0);
+    stalls = new Stalls(types, clock, nanoTime, writer::heldUpMillis);
     writer.reportTo(stalls);
     ForeignCalls calls = new ForeignCalls();
     CompletableFuture<Void> end = new CompletableFuture<>();

@@ -3,6 +3,7 @@ package io.registrar.internal.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.internal.calls.ForeignCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 class OutcomeFutureTest {
-  private final OutcomeFuture<String> future = new OutcomeFuture<>(new Waiting());
+  private final OutcomeFuture<String> future = new OutcomeFuture<>(new Waiting(new ForeignCalls()));
 
   @Test
   void waitersWakeOnSettleAndCallbacksRunOnComplete() throws Exception {

@@ -58,6 +58,16 @@ final class ModelMaster {
   }
 
   Standing standing() {
+    Standing now = withCopy();
+    for (Cause cause : causes) {
+      if (leads() && cause.isOfLeader()) {
+        now = now.after(new StandingEvent.CallBlocked(cause.shownAs.of("20secs")));
+      }
+    }
+    return now;
+  }
+
+  private Standing withCopy() {
     return held < 0
         ? reported
         : reported.after(new StandingEvent.CopySeen(held, age, false, Optional.of(self), self));
@@ -88,11 +98,9 @@ final class ModelMaster {
     stored += cause == Cause.BAD_RECORD ? 1 : 0;
   }
 
-  /** One second of the head watch and the follower, or of the leader's timer. */
+  /** One second of the head watch and the follower. */
   void tick() {
     if (leads()) {
-      report(new StandingEvent.OperationChecked(when(Cause.STUCK_OPERATION)));
-      report(new StandingEvent.CallbackChecked(when(Cause.STUCK_CALLBACK)));
       return;
     }
     age = age.plusSeconds(1);

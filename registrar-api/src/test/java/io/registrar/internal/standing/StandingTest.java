@@ -130,7 +130,7 @@ class StandingTest {
         start()
             .after(Step.TERM_BEGUN)
             .after(Step.TERM_ENDING)
-            .after(new StandingEvent.OperationChecked(Optional.of("20secs")));
+            .after(new StandingEvent.CallBlocked(Kind.OPERATION_BLOCKED.of("20secs")));
     assertThat(ending.trouble().map(Trouble::kind)).contains(Kind.OPERATION_BLOCKED);
   }
 

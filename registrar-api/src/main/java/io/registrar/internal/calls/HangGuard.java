@@ -1,8 +1,8 @@
-package io.registrar.internal;
+package io.registrar.internal.calls;
 
+import io.registrar.internal.Daemons;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -10,27 +10,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one task on a thread of its own, and abandons it if one of its blocking calls overruns. A
+ * Runs one task on a thread of its own, and abandons it if the watcher gives up one of its calls. A
  * call into a hung disk can be neither interrupted nor timed out, and its caller may hold a lease.
  *
  * @param <E> the exception of the task, and of its abandonment
  */
 public final class HangGuard<E extends Exception> {
-  /** Added to a call's timeout, so that a call that keeps to it reports its own failure. */
-  private static final Duration GRACE = Duration.ofSeconds(5);
-
   private static final Logger LOG = LoggerFactory.getLogger(HangGuard.class);
-  private static final long POLL_MILLIS = 100;
 
-  private volatile @Nullable Watched<E> current;
+  private final ForeignCalls calls;
+  private final Function<ForeignCall, E> overdue;
+  private final CallSlot slot;
   private volatile boolean abandoned;
-  private Supplier<Optional<E>> otherReason = Optional::empty;
 
   /** A call that may block. */
   @FunctionalInterface
@@ -38,38 +34,39 @@ public final class HangGuard<E extends Exception> {
     T make() throws X;
   }
 
-  private record Watched<E>(long begun, Duration limit, Function<Duration, E> overdue) {}
-
-  /** Runs a single blocking call as the task. */
-  public static <T, E extends Exception> T limit(
-      String thread, Duration timeout, Function<Duration, E> overdue, Call<T, E> call) throws E {
-    HangGuard<E> guard = new HangGuard<>();
-    return guard.run(thread, () -> guard.watch(timeout, overdue, call), late -> {});
+  /**
+   * @param overdue creates the exception that {@link #run} throws for a call that is given up
+   */
+  public HangGuard(ForeignCalls calls, Function<ForeignCall, E> overdue) {
+    this.calls = calls;
+    this.overdue = overdue;
+    this.slot = calls.awaitedSlot();
   }
 
-  /** Has the task also abandoned when this gives a reason. To be called before {@link #run}. */
-  public void abandonIf(Supplier<Optional<E>> reason) {
-    otherReason = reason;
+  /** Runs a single blocking call as the task. */
+  public <T> T runOne(String thread, Place place, Duration timeout, Call<T, E> call) throws E {
+    return run(thread, () -> watch(place, timeout, call), late -> {}, false);
   }
 
   /**
    * Runs the task and waits for it. Interrupts are passed on to it.
    *
    * @param release disposes of a result that arrives after the task was abandoned
+   * @param limited whether any other call beyond the operation limit abandons the task too
    */
-  public <T> T run(String thread, Call<T, E> task, Consumer<T> release) throws E {
+  public <T> T run(String thread, Call<T, E> task, Consumer<T> release, boolean limited) throws E {
     CompletableFuture<T> result = new CompletableFuture<>();
-    Thread worker = Daemons.start(thread, () -> work(task, result, release));
+    Runnable unwatch = calls.watcher.every(CallWatcher.PERIOD, () -> check(result, limited));
     boolean interrupted = false;
     try {
+      Thread worker = Daemons.start(thread, () -> work(task, result, release));
       while (true) {
         try {
-          return result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+          return result.get(CallWatcher.PERIOD.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
           interrupted = true;
           worker.interrupt();
         } catch (TimeoutException e) {
-          abandonIfOverdue(result);
           if (!worker.isAlive() && !result.isDone()) { // as when the heap is full
             throw new IllegalStateException(
                 "the thread " + thread + " has died without a result", e);
@@ -79,6 +76,7 @@ public final class HangGuard<E extends Exception> {
         }
       }
     } finally {
+      unwatch.run();
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
@@ -88,30 +86,30 @@ public final class HangGuard<E extends Exception> {
   /**
    * Makes a blocking call from within the task. An abandoned task makes no further call, so one
    * that wakes up late fences nobody.
-   *
-   * @param overdue creates the exception that {@link #run} throws if the call overruns its timeout
    */
-  public <T, X extends Exception> T watch(
-      Duration timeout, Function<Duration, E> overdue, Call<T, X> call) throws X {
+  public <T, X extends Exception> T watch(Place place, Duration timeout, Call<T, X> call) throws X {
     if (abandoned) {
       throw new CancellationException("abandoned after an earlier call hung");
     }
-    current = new Watched<>(System.nanoTime(), timeout.plus(GRACE), overdue);
+    slot.enter(place, Thread.currentThread(), timeout);
     try {
       return call.make();
+    } catch (RuntimeException | Error e) {
+      calls.threw(place, e);
+      throw e;
     } finally {
-      current = null;
+      slot.leave();
     }
   }
 
   /** As {@link #watch}, for the last call of a failed task; an abandoned task makes it too. */
-  public void cleanUp(Duration timeout, Function<Duration, E> overdue, Runnable call) {
-    current = new Watched<>(System.nanoTime(), timeout.plus(GRACE), overdue);
+  public void cleanUp(Duration timeout, Runnable call) {
+    slot.enter(Place.STORAGE, Thread.currentThread(), timeout);
     call.run();
   }
 
   private <T> void work(Call<T, E> task, CompletableFuture<T> result, Consumer<T> release) {
-    try {
+    try (slot) {
       T value = task.make();
       if (!result.complete(value)) {
         release.accept(value);
@@ -123,20 +121,15 @@ public final class HangGuard<E extends Exception> {
     }
   }
 
-  private void abandonIfOverdue(CompletableFuture<?> result) {
-    Watched<E> call = current;
-    if (call != null
-        && Duration.ofNanos(System.nanoTime() - call.begun()).compareTo(call.limit()) > 0) {
+  /** The slot is not given up, so that a late call's result, such as a session, is released. */
+  private void check(CompletableFuture<?> result, boolean limited) {
+    ForeignCall call = slot.overdue();
+    call = call == null && limited ? calls.watcher.beyondLimit().orElse(null) : call;
+    if (call != null) {
       abandoned = true;
-      result.completeExceptionally(call.overdue().apply(call.limit()));
+      result.completeExceptionally(overdue.apply(call));
+      slot.awaitNoLonger();
     }
-    otherReason
-        .get()
-        .ifPresent(
-            why -> {
-              abandoned = true;
-              result.completeExceptionally(why);
-            });
   }
 
   @SuppressWarnings("unchecked") // the task throws no other checked exception

@@ -1,0 +1,134 @@
+package io.registrar.internal.calls;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a thread notes the foreign call that it is in, for the {@link CallWatcher} to see. That
+ * costs it neither a lock nor a reading of the clock. One thread at a time may enter and leave.
+ *
+ * <p>Each call has exactly one ending. Either it returns, or another thread gives it up first; then
+ * its caller gets {@link GivenUp} if it ever returns, and must touch nothing more.
+ */
+public final class CallSlot implements AutoCloseable {
+  private static final long IDLE = 0;
+
+  private final CallWatcher watcher;
+  final long period;
+  private volatile boolean awaited;
+
+  // The running call's number, negated once it is given up. Storing it publishes the fields below.
+  private final AtomicLong running = new AtomicLong(IDLE);
+  private long calls;
+  private Place place = Place.OPERATION;
+  private Thread thread = Thread.currentThread();
+  private Duration allowed = Duration.ZERO;
+
+  // Written by the watcher's timer alone.
+  private volatile @Nullable ForeignCall seen;
+  private volatile boolean overdue;
+
+  /** The call was given up, and another thread answers all callers. */
+  public static final class GivenUp extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  CallSlot(CallWatcher watcher, long period, boolean awaited) {
+    this.watcher = watcher;
+    this.period = period;
+    this.awaited = awaited;
+  }
+
+  /** Begins a call on this thread that must not block. */
+  public void enter(Place place) {
+    enter(place, Thread.currentThread(), Duration.ZERO);
+  }
+
+  /** Begins a call that has a timeout. */
+  public void enter(Place place, Thread thread, Duration allowed) {
+    this.place = place;
+    this.thread = thread;
+    this.allowed = allowed;
+    running.setRelease(++calls);
+  }
+
+  /** Only a call that can be given up has a race to decide, so only that costs a fence. */
+  public void leave() {
+    boolean contested = awaited && (place == Place.STORAGE || watcher.hasLimit());
+    if (!contested) {
+      running.setRelease(IDLE);
+    } else if (!running.compareAndSet(calls, IDLE)) {
+      close();
+      throw new GivenUp();
+    }
+  }
+
+  /** The call whose verdict is {@link Verdict#GIVE_UP}, if it still runs. */
+  public @Nullable ForeignCall overdue() {
+    ForeignCall call = seen;
+    return overdue && call != null && call.reported() && call.number() == running.get()
+        ? call
+        : null;
+  }
+
+  /** Returns false if the call has returned meanwhile. It is watched until it does return. */
+  public boolean giveUp(ForeignCall call) {
+    return running.compareAndSet(call.number(), -call.number());
+  }
+
+  /** As {@link #giveUp}, for a caller that learns of it in another way. */
+  void awaitNoLonger() {
+    awaited = false;
+  }
+
+  public boolean isGivenUp() {
+    return running.get() < 0;
+  }
+
+  public boolean isBlocked() {
+    ForeignCall call = call();
+    return call != null && call.reported();
+  }
+
+  /** For how long the running call has lasted; zero if there is none. */
+  public long lastedMillis() {
+    ForeignCall call = call();
+    return call == null ? 0 : call.lasted().toMillis();
+  }
+
+  /** The running call, if the watcher has seen it. */
+  @Nullable ForeignCall call() {
+    ForeignCall call = seen;
+    return call != null && call.number() == Math.abs(running.get()) ? call : null;
+  }
+
+  boolean isAwaited() {
+    return awaited && !isGivenUp();
+  }
+
+  /**
+   * The running call, one look later. A call that is seen for the first time has lasted no time.
+   */
+  @Nullable ForeignCall after(Duration passed) {
+    ForeignCall same = call();
+    if (same != null) {
+      return same.after(passed);
+    }
+    long number = Math.abs(running.get());
+    return number == IDLE
+        ? null
+        : new ForeignCall(number, place, thread, allowed, Duration.ZERO, false);
+  }
+
+  void note(@Nullable ForeignCall call, Verdict verdict) {
+    overdue = verdict == Verdict.GIVE_UP;
+    seen = call == null || verdict == Verdict.FINE ? call : call.asReported();
+  }
+
+  /** Ends the watching. */
+  @Override
+  public void close() {
+    watcher.slots.remove(this);
+  }
+}

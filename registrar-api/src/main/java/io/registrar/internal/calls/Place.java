@@ -1,0 +1,29 @@
+package io.registrar.internal.calls;
+
+/** Whose code a call runs. */
+public enum Place {
+  OPERATION("an operation"),
+  CALLBACK("a callback on an outcome"),
+  OBSERVER("a RegistrarObserver"),
+  CODEC("the decoding of a record"),
+  STAMP("the stamp function or codec of an expiring type"),
+  ON_EXPIRY("an operation on expiry"),
+  LEADER_LISTENER("the LeaderListener"),
+  FAILOVER_LISTENER("the FailoverListener"),
+  WATCH_LISTENER("a watch's listener"),
+  STORAGE("the storage"),
+  ELECTION("the election"),
+  WITNESS("the witness's disk"),
+  LAST_COPY("a move's last copy");
+
+  private final String words;
+
+  Place(String words) {
+    this.words = words;
+  }
+
+  @Override
+  public String toString() {
+    return words;
+  }
+}

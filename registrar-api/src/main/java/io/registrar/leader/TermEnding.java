@@ -1,0 +1,121 @@
+package io.registrar.leader;
+
+import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.commit.LeadingRegistrar;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.internal.standing.StandingEvent;
+import io.registrar.watch.Watch;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The order in which a term ends. Thread-safe.
+ *
+ * <ol>
+ *   <li>{@link #awaitHolds}: a term that ends of its own will first lets work under holds finish.
+ *   <li>{@link #begin}: it takes no more requests, and so punishes nobody's silence.
+ *   <li>{@link #finish}: the listener stops.
+ *   <li>The registrar commits what is queued, and closes.
+ *   <li>The lease is released, when no commit is in flight any more.
+ * </ol>
+ *
+ * <p>Whoever ends the term takes the first two steps, which do not block; the elector's thread
+ * takes the others. {@link Shutdown} leaves time for the limits of steps 1 and 3.
+ */
+final class TermEnding {
+  static final Duration FOR_HOLDS = Duration.ofSeconds(15);
+  static final Duration FOR_THE_LISTENER = Duration.ofSeconds(10);
+
+  private static final Logger LOG = LoggerFactory.getLogger(TermEnding.class);
+
+  /** Completes with the first reason, in step 2. */
+  final CompletableFuture<TermEnd> over = new CompletableFuture<>();
+
+  private final LeadingRegistrar registrar;
+  private final StandingCell.Reporter reporter;
+  private final Runnable release;
+  private final CompletableFuture<Boolean> holdsEnded = new CompletableFuture<>();
+  private final Set<Object> holds = new HashSet<>(); // guarded by this
+  private boolean asked; // likewise
+
+  TermEnding(
+      LeadingRegistrar registrar, StandingCell.Reporter reporter, Optional<ElectionLease> lease) {
+    this.registrar = registrar;
+    this.reporter = reporter;
+    this.release =
+        OutOfMemory.retrying(() -> registrar.close(() -> lease.ifPresent(ElectionLease::resign)));
+  }
+
+  /** Takes a hold; returns empty from step 1 on. */
+  synchronized Optional<Watch> hold() {
+    if (asked || over.isDone()) {
+      return Optional.empty();
+    }
+    Object hold = new Object();
+    holds.add(hold);
+    return Optional.of(() -> release(hold));
+  }
+
+  private void release(Object hold) {
+    boolean last;
+    synchronized (this) {
+      holds.remove(hold);
+      last = asked && holds.isEmpty();
+    }
+    if (last) {
+      holdsEnded.complete(true);
+    }
+  }
+
+  /** Step 1. The result completes once no hold is left, the time is up or the term is over. */
+  CompletableFuture<Boolean> awaitHolds() {
+    synchronized (this) {
+      asked = true;
+    }
+    release(this);
+    return holdsEnded.completeOnTimeout(false, FOR_HOLDS.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /** The first half of step 2, for an embedder that turns requests away before the elector does. */
+  void spareTheSilent() {
+    registrar.spareTheSilent();
+  }
+
+  /** Step 2. Returns whether this was the first reason. */
+  boolean begin(TermEnd why) {
+    spareTheSilent();
+    boolean first;
+    try {
+      reporter.accept(StandingEvent.Step.TERM_ENDING);
+    } finally { // even if the heap is full
+      first = over.complete(why);
+    }
+    holdsEnded.complete(true);
+    return first;
+  }
+
+  /** Starts the listener, unless the term is over already. Then waits for step 2, and goes on. */
+  TermEnd finish(ListenerThread listener) {
+    try {
+      if (over.isDone()) {
+        return over.join();
+      }
+      listener.start();
+      TermEnd why = over.join();
+      return listener.stop(FOR_THE_LISTENER).orElse(why);
+    } finally {
+      release.run();
+      if (!holdsEnded.getNow(true)) {
+        LOG.warn(
+            "the term has ended although some work still held the lead after {} s",
+            FOR_HOLDS.toSeconds());
+      }
+    }
+  }
+}
