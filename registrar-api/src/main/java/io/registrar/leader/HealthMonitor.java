@@ -5,6 +5,7 @@ import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.LocalFiles;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCall;
+import io.registrar.internal.calls.Place;
 import io.registrar.internal.calls.Verdict;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingEvent;
@@ -87,12 +88,12 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   private Trouble troubleOf(ForeignCall call) {
-    return switch (call.place()) {
-      case OPERATION -> Trouble.Kind.OPERATION_BLOCKED.of(DurationText.format(storeTimeout));
-      case CALLBACK ->
-          Trouble.Kind.CALLBACK_BLOCKED.of(Verdict.BLOCKED_AFTER.toSeconds() + " seconds");
-      default -> Trouble.Kind.CALL_BLOCKED.of(call.describe());
-    };
+    if (call.place() == Place.CALLBACK) {
+      return Trouble.Kind.CALLBACK_BLOCKED.of(Verdict.BLOCKED_AFTER.toSeconds() + " seconds");
+    }
+    return call.place() == Place.OPERATION && call.hasLasted(storeTimeout)
+        ? Trouble.Kind.OPERATION_BLOCKED.of(DurationText.format(storeTimeout))
+        : Trouble.Kind.CALL_BLOCKED.of(call.describe());
   }
 
   @Override

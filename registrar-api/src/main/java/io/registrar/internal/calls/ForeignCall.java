@@ -20,7 +20,7 @@ public record ForeignCall(
     return new ForeignCall(number, place, thread, allowed, lasted, true);
   }
 
-  boolean hasLasted(Duration time) {
+  public boolean hasLasted(Duration time) {
     return lasted.compareTo(time) >= 0;
   }
 

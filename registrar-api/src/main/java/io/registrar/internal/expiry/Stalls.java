@@ -32,7 +32,6 @@ public final class Stalls {
   // Guarded by this.
   private long measuredNanos;
   private long measuredLed;
-  private long measuredHeld;
   private long waited;
   private long sinceFailure;
   private boolean countsWaits = true;
@@ -138,9 +137,7 @@ public final class Stalls {
         grace.served(passed);
       }
     }
-    long held = countsWaits ? heldUp.getAsLong() : 0;
-    waited = held < measuredHeld || held == 0 ? held : Math.max(held, waited);
-    measuredHeld = held;
+    waited = countsWaits ? heldUp.getAsLong() : 0;
     measuredNanos = nanos;
     measuredLed = now;
     return now;
