@@ -1,8 +1,8 @@
 package io.registrar;
 
+import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Verdict;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.outcome.LoggedObserver;
 import io.registrar.internal.recovery.Setup;
@@ -147,8 +147,8 @@ public final class RegistrarOptions {
 
   /** For a master without an elector, where nobody else asks for the latest state. */
   Setup setup() {
-    var limits = new Verdict.Limits(storeTimeout(), operationLimit());
-    var calls = new ForeignCalls(new CallWatcher(limits, () -> Verdict.Stage.TERM));
+    var limits = new CallVerdict.Limits(storeTimeout(), operationLimit());
+    var calls = new ForeignCalls(new CallWatcher(limits, () -> CallVerdict.Stage.TERM));
     return new Setup(
         this,
         settings.newestLevel,

@@ -2,7 +2,6 @@ package io.registrar.jdbc;
 
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.calls.ForeignCall;
 import io.registrar.spi.support.Deadline;
 import java.net.PasswordAuthentication;
 import java.sql.SQLException;
@@ -51,7 +50,7 @@ final class LoginSupply {
       throw new SQLException("the password supplier failed: " + e.getCause(), "08001", e);
     } catch (TimeoutException e) {
       String late = "the password supplier did not answer in time";
-      warning.warn(late, ForeignCall.where(thread, deadline.length().toSeconds()));
+      warning.warn(late, Daemons.whereIs(thread, deadline.length().toSeconds()));
       throw new SQLException(late, "08001");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

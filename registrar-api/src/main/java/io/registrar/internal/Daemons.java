@@ -52,6 +52,15 @@ public final class Daemons {
     return task -> owners.giveTo(unstarted(name + "-" + made.incrementAndGet(), task));
   }
 
+  /** A throwable whose stack is that of a thread which is stuck. */
+  public static Throwable whereIs(Thread stuck, long seconds) {
+    Throwable where =
+        new Throwable(
+            "the thread " + stuck.getName() + " has been here for about " + seconds + " seconds");
+    where.setStackTrace(stuck.getStackTrace());
+    return where;
+  }
+
   /** A scheduler with one thread. A periodic task that throws is logged, and runs again. */
   public static ScheduledExecutorService scheduler(String name) {
     return new SurvivingScheduler(name);

@@ -3,10 +3,10 @@ package io.registrar.leader;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.StorageLocation;
 import io.registrar.internal.Succession;
+import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.Place;
-import io.registrar.internal.calls.Verdict;
 import io.registrar.internal.follow.CachedValue;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.standing.Standing;
@@ -73,7 +73,7 @@ final class ElectorState implements ElectorView {
     placement = new Placement(StorageLocation.of(source), settings.registrar());
     standing = new StandingCell(new Standing.Rules(settings.copyAge(), settings.awaitsRepair()));
     RegistrarOptions options = settings.registrar();
-    var limits = new Verdict.Limits(options.storeTimeout(), options.operationLimit());
+    var limits = new CallVerdict.Limits(options.storeTimeout(), options.operationLimit());
     calls = new ForeignCalls(new CallWatcher(limits, this::stage));
     observers = new Observers(calls);
     copy = new LocalCopy(standing);
@@ -83,11 +83,11 @@ final class ElectorState implements ElectorView {
     observers.add(settings.registrar().observer());
   }
 
-  private Verdict.Stage stage() {
+  private CallVerdict.Stage stage() {
     return switch (standing.phase()) {
-      case STANDING_BY, ENDED -> Verdict.Stage.STANDBY;
-      case TAKING_OVER -> Verdict.Stage.TAKEOVER;
-      case LEADING, STEPPING_DOWN -> Verdict.Stage.TERM;
+      case STANDING_BY, ENDED -> CallVerdict.Stage.STANDBY;
+      case TAKING_OVER -> CallVerdict.Stage.TAKEOVER;
+      case LEADING, STEPPING_DOWN -> CallVerdict.Stage.TERM;
     };
   }
 

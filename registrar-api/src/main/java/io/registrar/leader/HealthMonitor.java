@@ -3,10 +3,10 @@ package io.registrar.leader;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.LocalFiles;
+import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCall;
 import io.registrar.internal.calls.Place;
-import io.registrar.internal.calls.Verdict;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
@@ -89,7 +89,7 @@ final class HealthMonitor implements AutoCloseable {
 
   private Trouble troubleOf(ForeignCall call) {
     if (call.place() == Place.CALLBACK) {
-      return Trouble.Kind.CALLBACK_BLOCKED.of(Verdict.BLOCKED_AFTER.toSeconds() + " seconds");
+      return Trouble.Kind.CALLBACK_BLOCKED.of(CallVerdict.BLOCKED_AFTER.toSeconds() + " seconds");
     }
     return call.place() == Place.OPERATION && call.hasLasted(storeTimeout)
         ? Trouble.Kind.OPERATION_BLOCKED.of(DurationText.format(storeTimeout))

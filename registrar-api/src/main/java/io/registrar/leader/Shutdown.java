@@ -2,7 +2,6 @@ package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.calls.ForeignCall;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -87,7 +86,7 @@ final class Shutdown {
       LOG.warn(
           "the elector has not closed its storage within {}, and goes on with that in the background",
           DurationText.format(limit().truncatedTo(ChronoUnit.SECONDS)));
-      LOG.debug("where it is", ForeignCall.where(thread, limit().toSeconds()));
+      LOG.debug("where it is", Daemons.whereIs(thread, limit().toSeconds()));
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Error error) {
         throw error;

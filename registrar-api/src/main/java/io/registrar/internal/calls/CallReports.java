@@ -60,7 +60,7 @@ final class CallReports {
   }
 
   private Duration log(ForeignCall call) {
-    Throwable where = ForeignCall.where(call.thread(), call.lasted().toSeconds());
+    Throwable where = Daemons.whereIs(call.thread(), call.lasted().toSeconds());
     String words = call.describe();
     logging.execute(() -> LOG.warn(words, where));
     return call.lasted();
@@ -68,7 +68,7 @@ final class CallReports {
 
   /** The failure's message is not kept, since it may quote a record. */
   void threw(Place place, Throwable failure) {
-    Deadline forgotten = Deadline.after(REMINDER.plus(Verdict.BLOCKED_AFTER));
+    Deadline forgotten = Deadline.after(REMINDER.plus(CallVerdict.BLOCKED_AFTER));
     failures.put(place, new Failure(failure.getClass().getName(), forgotten));
   }
 

@@ -64,7 +64,7 @@ public final class CallSlot implements AutoCloseable {
     }
   }
 
-  /** The call whose verdict is {@link Verdict#GIVE_UP}, if it still runs. */
+  /** The call whose verdict is {@link CallVerdict#GIVE_UP}, if it still runs. */
   public @Nullable ForeignCall overdue() {
     ForeignCall call = seen;
     return overdue && call != null && call.reported() && call.number() == running.get()
@@ -121,9 +121,9 @@ public final class CallSlot implements AutoCloseable {
         : new ForeignCall(number, place, thread, allowed, Duration.ZERO, false);
   }
 
-  void note(@Nullable ForeignCall call, Verdict verdict) {
-    overdue = verdict == Verdict.GIVE_UP;
-    seen = call == null || verdict == Verdict.FINE ? call : call.asReported();
+  void note(@Nullable ForeignCall call, CallVerdict verdict) {
+    overdue = verdict == CallVerdict.GIVE_UP;
+    seen = call == null || verdict == CallVerdict.FINE ? call : call.asReported();
   }
 
   /** Ends the watching. */

@@ -33,8 +33,8 @@ public final class CallWatcher {
   final Set<CallSlot> slots = ConcurrentHashMap.newKeySet();
   final AtomicLong period = new AtomicLong();
   final CallReports reports = new CallReports();
-  private final Verdict.Limits limits;
-  private final Supplier<Verdict.Stage> stage;
+  private final CallVerdict.Limits limits;
+  private final Supplier<CallVerdict.Stage> stage;
   private volatile List<CallSlot> blocked = List.of(); // the oldest call first
   private long lookedAt;
 
@@ -42,7 +42,7 @@ public final class CallWatcher {
   private @Nullable ScheduledExecutorService timer;
   private final Set<Future<?>> tasks = ConcurrentHashMap.newKeySet();
 
-  public CallWatcher(Verdict.Limits limits, Supplier<Verdict.Stage> stage) {
+  public CallWatcher(CallVerdict.Limits limits, Supplier<CallVerdict.Stage> stage) {
     this.limits = limits;
     this.stage = stage;
   }
@@ -81,9 +81,9 @@ public final class CallWatcher {
     lookedAt = now;
     for (CallSlot slot : slots) {
       ForeignCall call = slot.after(passed);
-      Verdict verdict = call == null ? Verdict.FINE : judge(slot, call);
+      CallVerdict verdict = call == null ? CallVerdict.FINE : judge(slot, call);
       slot.note(call, verdict);
-      if (verdict != Verdict.FINE && !blocked.contains(slot)) {
+      if (verdict != CallVerdict.FINE && !blocked.contains(slot)) {
         blocked = Stream.concat(blocked.stream(), Stream.of(slot)).toList();
       }
     }
@@ -93,9 +93,11 @@ public final class CallWatcher {
     }
   }
 
-  private Verdict judge(CallSlot slot, ForeignCall call) {
-    Verdict.Need need = slot.period == period.get() ? Verdict.Need.PRESENT : Verdict.Need.PAST;
-    return Verdict.of(call, slot.isAwaited() ? Verdict.Need.AWAITED : need, stage.get(), limits);
+  private CallVerdict judge(CallSlot slot, ForeignCall call) {
+    CallVerdict.Need need =
+        slot.period == period.get() ? CallVerdict.Need.PRESENT : CallVerdict.Need.PAST;
+    return CallVerdict.of(
+        call, slot.isAwaited() ? CallVerdict.Need.AWAITED : need, stage.get(), limits);
   }
 
   private @Nullable ForeignCall blockedIn(CallSlot slot) {
@@ -112,12 +114,12 @@ public final class CallWatcher {
   public Optional<ForeignCall> outOfOrder() {
     return blocked.isEmpty()
         ? Optional.empty()
-        : from(Verdict.OUT_OF_ORDER).min(Comparator.comparing(ForeignCall::place));
+        : from(CallVerdict.OUT_OF_ORDER).min(Comparator.comparing(ForeignCall::place));
   }
 
   /** A call beyond the operation limit on a thread that nobody awaits, and so nobody gives up. */
   public Optional<ForeignCall> beyondLimit() {
-    return from(Verdict.GIVE_UP).filter(call -> !isAwaited(call.thread())).findFirst();
+    return from(CallVerdict.GIVE_UP).filter(call -> !isAwaited(call.thread())).findFirst();
   }
 
   private boolean isAwaited(Thread thread) {
@@ -127,7 +129,7 @@ public final class CallWatcher {
         .anyMatch(call -> call != null && call.thread() == thread);
   }
 
-  private Stream<ForeignCall> from(Verdict least) {
+  private Stream<ForeignCall> from(CallVerdict least) {
     return blocked.stream()
         .flatMap(
             slot ->

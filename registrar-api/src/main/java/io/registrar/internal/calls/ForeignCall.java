@@ -28,13 +28,4 @@ public record ForeignCall(
   public String describe() {
     return "a call of " + place + " has not returned on the thread " + thread.getName();
   }
-
-  /** A throwable whose stack is that of a thread which is stuck. */
-  public static Throwable where(Thread stuck, long seconds) {
-    Throwable where =
-        new Throwable(
-            "the thread " + stuck.getName() + " has been here for about " + seconds + " seconds");
-    where.setStackTrace(stuck.getStackTrace());
-    return where;
-  }
 }

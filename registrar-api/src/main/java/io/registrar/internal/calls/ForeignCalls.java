@@ -13,7 +13,7 @@ public final class ForeignCalls {
   public ForeignCalls() {
     this(
         new CallWatcher(
-            new Verdict.Limits(Duration.ZERO, Optional.empty()), () -> Verdict.Stage.TERM));
+            new CallVerdict.Limits(Duration.ZERO, Optional.empty()), () -> CallVerdict.Stage.TERM));
   }
 
   public ForeignCalls(CallWatcher watcher) {

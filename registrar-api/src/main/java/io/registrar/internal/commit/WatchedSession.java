@@ -2,9 +2,9 @@ package io.registrar.internal.commit;
 
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.CallSlot;
+import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.Place;
-import io.registrar.internal.calls.Verdict;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Patience;
 import io.registrar.spi.SharedArrays;
@@ -116,7 +116,7 @@ final class WatchedSession implements AutoCloseable {
 
   /** The failure to report once a call has been given up. */
   SessionFailure overdue() {
-    Duration waited = timeout.plus(Verdict.BLOCKED_AFTER);
+    Duration waited = timeout.plus(CallVerdict.BLOCKED_AFTER);
     return confirming
         ? SessionFailure.overdueConfirmation(waited, timeout)
         : SessionFailure.overdueCommit(waited, timeout);
@@ -167,7 +167,7 @@ final class WatchedSession implements AutoCloseable {
   }
 
   private void closeSession() {
-    calls.run(Place.STORAGE, Verdict.BLOCKED_AFTER, session::close);
+    calls.run(Place.STORAGE, CallVerdict.BLOCKED_AFTER, session::close);
   }
 
   void awaitBackground(long millis) throws InterruptedException {

@@ -6,10 +6,10 @@ import io.registrar.RegistryImport;
 import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
 import io.registrar.internal.Sharing;
+import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.HangGuard;
 import io.registrar.internal.calls.Place;
-import io.registrar.internal.calls.Verdict;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.header.StoredRegistry;
@@ -179,7 +179,8 @@ public final class MoveTarget implements AutoCloseable {
   /** Changes, or the end of the term, wait for this step, so a target that hangs is abandoned. */
   public void bounded(Step step) throws StorageException {
     String late =
-        "the target took longer than " + DurationText.format(timeout.plus(Verdict.BLOCKED_AFTER));
+        "the target took longer than "
+            + DurationText.format(timeout.plus(CallVerdict.BLOCKED_AFTER));
     new HangGuard<StorageException>(new ForeignCalls(), hung -> new UnavailableException(late))
         .runOne(
             "registrar-move",

@@ -2,10 +2,10 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.ForeignCall;
 import io.registrar.internal.calls.HangGuard;
 import io.registrar.internal.calls.Place;
-import io.registrar.internal.calls.Verdict;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
@@ -87,7 +87,7 @@ public final class Recovery {
   }
 
   private UnfitRegistryException givenUp(ForeignCall call) {
-    Duration waited = call.allowed().plus(Verdict.BLOCKED_AFTER);
+    Duration waited = call.allowed().plus(CallVerdict.BLOCKED_AFTER);
     return switch (call.place()) {
       case STORAGE -> storageHangs(waited);
       case WITNESS -> witnessHangs(waited);

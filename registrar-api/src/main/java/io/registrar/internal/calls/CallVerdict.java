@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What follows from a call that has not returned: the table of {@code docs/blocking.md}. */
-public enum Verdict {
+public enum CallVerdict {
   FINE,
   /** Its stack is logged, and the warnings name it. */
   BLOCKED,
@@ -40,7 +40,7 @@ public enum Verdict {
     AWAITED
   }
 
-  static Verdict of(ForeignCall call, Need need, Stage stage, Limits limits) {
+  static CallVerdict of(ForeignCall call, Need need, Stage stage, Limits limits) {
     boolean blocked =
         call.reported() || call.lasted().minus(BLOCKED_AFTER).compareTo(call.allowed()) >= 0;
     boolean atLimit =
