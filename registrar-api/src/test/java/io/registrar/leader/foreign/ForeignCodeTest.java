@@ -38,9 +38,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wherever code that is not the library's blocks or throws, the log has its stack, the health says
- * so, and some master goes on serving. It tries every behaviour in every place and phase that one
- * life cycle passes through. {@code -Dforeign.only=TEXT} selects the cases whose names have that.
+ * Wherever code that is not the library's blocks or throws, the log has its stack, the warnings and
+ * the health say so, and some master goes on serving. It tries every behaviour in every place and
+ * phase that one life cycle passes through. {@code -Dforeign.only=TEXT} selects the cases whose
+ * names have that.
  */
 @Isolated
 @Tag("slow")
@@ -142,8 +143,8 @@ class ForeignCodeTest {
       if (!life.run()) {
         return false;
       }
-      boolean blocks = Set.of(Behaviour.BLOCKS, Behaviour.RETURNS_LATE).contains(one.behaviour());
-      if (one.behaviour() != Behaviour.CALLS_BACK && !(blocks && MAY_BLOCK.contains(one.place()))) {
+      if (one.behaviour() != Behaviour.CALLS_BACK
+          && !(one.blocks() && MAY_BLOCK.contains(one.place()))) {
         requireReport(one, life);
       }
       if (one.behaviour() == Behaviour.RETURNS_LATE) {
@@ -167,11 +168,22 @@ class ForeignCodeTest {
             master.toldToCallers.stream()
                 .flatMap(Causes::of)
                 .anyMatch(it -> String.valueOf(it.getMessage()).contains(one.mark()));
+    if (one.blocks()) {
+      Cell cell = Cell.of(one);
+      LifeCycle.until(
+          "a warning that names one of " + cell.names(),
+          () -> master.elector.warnings().stream().anyMatch(cell::isNamedBy));
+      if (cell.outOfOrder()) {
+        LifeCycle.until("out of order", () -> !master.elector.health().isInOrder());
+      }
+      LifeCycle.until("the stack in the log", () -> marksWithStacks.contains(one.mark()));
+      return;
+    }
     LifeCycle.until(
-        "the health's word",
+        "a warning of the exception, or the elector's end",
         () ->
             toldToCaller.getAsBoolean()
-                || !master.elector.health().isInOrder()
+                || master.elector.ended().isDone()
                 || !master.elector.warnings().isEmpty());
     LifeCycle.until(
         "the stack in the log",

@@ -52,6 +52,10 @@ final class Trap {
   }
 
   record Case(Place place, Phase phase, Behaviour behaviour) {
+    boolean blocks() {
+      return behaviour == Behaviour.BLOCKS || behaviour == Behaviour.RETURNS_LATE;
+    }
+
     /** Names the thread that it blocks, and the exception that it throws. */
     String mark() {
       return "<" + place + " " + phase + " " + behaviour + ">";
@@ -68,6 +72,11 @@ final class Trap {
   /** Without a case, it only notes which places are called in which phase. */
   Trap(Optional<Case> set) {
     this.set = set;
+  }
+
+  /** A call that returns by itself needs no operation limit, so the health shows it for good. */
+  boolean needsLimit() {
+    return set.filter(it -> it.behaviour == Behaviour.RETURNS_LATE).isEmpty();
   }
 
   void enter(Phase next) {

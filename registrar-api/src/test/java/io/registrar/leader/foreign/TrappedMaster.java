@@ -86,9 +86,8 @@ final class TrappedMaster implements LeaderListener, RegistrarObserver {
     address.complete("trapped");
   }
 
-  static RegistrarOptions.Builder withLimits(RegistrarOptions.Builder options) {
-    return options
-        .operationLimit(Duration.ofSeconds(3))
+  private RegistrarOptions.Builder withLimits(RegistrarOptions.Builder options) {
+    return (trap.needsLimit() ? options.operationLimit(Duration.ofSeconds(3)) : options)
         .storeTimeout(Duration.ofSeconds(2))
         .fetchTimeout(Duration.ofSeconds(2))
         .trustedClock(Clock.systemUTC());
