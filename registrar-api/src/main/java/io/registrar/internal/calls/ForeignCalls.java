@@ -1,6 +1,7 @@
 package io.registrar.internal.calls;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -13,7 +14,8 @@ public final class ForeignCalls {
   public ForeignCalls() {
     this(
         new CallWatcher(
-            new CallVerdict.Limits(Duration.ZERO, Optional.empty()), () -> CallVerdict.Stage.TERM));
+            new CallVerdict.Limits(ChronoUnit.FOREVER.getDuration(), Optional.empty()),
+            () -> CallVerdict.Stage.TERM));
   }
 
   public ForeignCalls(CallWatcher watcher) {
