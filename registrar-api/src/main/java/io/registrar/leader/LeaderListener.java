@@ -1,6 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.Registrar;
+import java.time.Duration;
 
 /**
  * [For embedders] Callbacks by which a {@link LeaderElector} tells the master to start and stop
@@ -11,6 +12,22 @@ import io.registrar.Registrar;
  */
 @FunctionalInterface
 public interface LeaderListener {
+  /**
+   * A listener that runs a task again and again while its master leads: at once when a term begins,
+   * and then a pause after the end of each run. A run that throws is logged, shows in {@link
+   * LeaderElector#warnings}, and is followed by the next. Only an {@link OutOfMemoryError} ends the
+   * elector.
+   *
+   * <pre>{@code
+   * builder.listener(LeaderListener.every(Duration.ofSeconds(5), registrar -> sendMail(registrar)));
+   * }</pre>
+   *
+   * @throws IllegalArgumentException if the pause is not positive
+   */
+  static LeaderListener every(Duration pause, LeaderTask task) {
+    return new PeriodicListener(pause, task);
+  }
+
   /**
    * Called when this master becomes leader, with all records recovered and earlier leaders fenced.
    * It may return at once or block until interrupted. Unlike with Curator's {@code LeaderSelector},

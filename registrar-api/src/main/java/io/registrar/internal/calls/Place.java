@@ -9,6 +9,7 @@ public enum Place {
   STAMP("the stamp function or codec of an expiring type"),
   ON_EXPIRY("an operation on expiry"),
   LEADER_LISTENER("the LeaderListener"),
+  PERIODIC_TASK("the leader's periodic task"),
   FAILOVER_LISTENER("the FailoverListener"),
   WATCH_LISTENER("a watch's listener"),
   STORAGE("the storage"),

@@ -1,0 +1,15 @@
+package io.registrar.leader;
+
+import io.registrar.Registrar;
+
+/** [For embedders] Work that the leader repeats; see {@link LeaderListener#every}. */
+@FunctionalInterface
+public interface LeaderTask {
+  /**
+   * Does the work once. It is interrupted when the term ends, and must then return within 10
+   * seconds.
+   *
+   * @param registrar that of the current term
+   */
+  void run(Registrar registrar) throws Exception;
+}
