@@ -274,8 +274,11 @@ public class LeaderElector implements AutoCloseable {
   /**
    * As {@link #watch}, for a client that has seen an earlier state, at this master or at another.
    * The first event has only what has changed since, if this master knows that. Otherwise it is a
-   * {@linkplain Watch.Event#reset reset}. A master that is behind the position first waits up to
-   * five seconds to reach it.
+   * {@linkplain Watch.Event#reset reset}.
+   *
+   * <p>A master that is behind the position sends nothing until it has caught up, and after five
+   * seconds says so in {@link Watch#trouble}. Older records come only in a reset that {@linkplain
+   * Watch.Update#wentBack went back}, or if the position is of another registry.
    *
    * @param position that of the client's last event, here or on the admin port's {@code /watch};
    *     empty for a new client
@@ -286,7 +289,13 @@ public class LeaderElector implements AutoCloseable {
     var receiver =
         new ResumingReceiver<>(
             this, WatchPosition.parse(Objects.requireNonNull(position, "position")), listener);
-    return state.copy().watch(state::whyStale, WatchedRecords.of(type), receiver, state.calls);
+    return state
+        .copy()
+        .watch(
+            () -> receiver.trouble(state.whyStale()),
+            WatchedRecords.of(type),
+            receiver,
+            state.calls);
   }
 
   /** As {@link #watch}, for the records of every kind, with their values as they are stored. */

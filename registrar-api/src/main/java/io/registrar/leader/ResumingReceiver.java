@@ -17,15 +17,18 @@ import java.util.function.Consumer;
 /** Begins a watch at a client's position, and gives each update a position of its own. */
 final class ResumingReceiver<V> implements Receiver<V> {
   private static final Duration POSITION_PERIOD = Duration.ofSeconds(5);
+  private static final Duration JUDGEMENT_PERIOD = Duration.ofSeconds(1);
 
   private final LeaderElector elector;
   private final Optional<WatchPosition> seen;
   private final Consumer<Watch.Event<V>> listener;
   private final long askedAt = System.nanoTime();
-  private final Deadline catchingUp = Deadline.after(Resumption.CATCHES_UP_WITHIN);
+  private Deadline judgementDue = Deadline.after(Resumption.CATCHES_UP_WITHIN);
   private Deadline positionDue = Deadline.after(POSITION_PERIOD);
+  private Optional<List<RecordKey>> missed = Optional.empty();
   private boolean reset;
   private boolean wentBack;
+  private volatile boolean behind;
 
   ResumingReceiver(
       LeaderElector elector, Optional<WatchPosition> seen, Consumer<Watch.Event<V>> listener) {
@@ -37,16 +40,41 @@ final class ResumingReceiver<V> implements Receiver<V> {
   @Override
   public boolean mayBeginAt(State first) {
     return first.registry().version() >= seen.map(WatchPosition::version).orElse(0L)
-        || catchingUp.hasPassed();
+        || judgementDue.hasPassed();
   }
 
-  /** A listener that threw during a reset may have dropped its records, so the reset repeats. */
+  /**
+   * A master that is behind is judged again even if its state stays the same, because reaching the
+   * storage may prove that the registry went back.
+   */
   @Override
-  public Optional<List<RecordKey>> missedUntil(State first) throws InterruptedException {
+  public boolean beginsAt(State first) throws InterruptedException {
     Resumption how = Resumption.of(elector, seen, first, askedAt);
-    reset |= how.missed().isEmpty();
     wentBack |= how.wentBack();
-    return reset ? Optional.empty() : how.missed();
+    behind = how.isBehind() && !wentBack;
+    if (behind) {
+      judgementDue = Deadline.after(JUDGEMENT_PERIOD);
+      return false;
+    }
+    // A listener that threw during a reset may have dropped its records, so the reset repeats.
+    reset |= how.missed().isEmpty();
+    missed = reset ? Optional.empty() : how.missed();
+    return true;
+  }
+
+  @Override
+  public Optional<List<RecordKey>> missed() {
+    return missed;
+  }
+
+  /** Why the listener is not served, given why the master's copy is stale. For any thread. */
+  String trouble(String whyStale) {
+    if (!behind) {
+      return whyStale;
+    }
+    return "this master is behind the client's position"
+        + (whyStale.isEmpty() ? "" : " (" + whyStale + ")")
+        + "; wait until it has caught up, or resume at another master";
   }
 
   @Override
@@ -57,6 +85,7 @@ final class ResumingReceiver<V> implements Receiver<V> {
       positionDue = Deadline.after(POSITION_PERIOD);
       reset = false;
       wentBack = false;
+      missed = Optional.empty(); // up to 50,000 keys, which the watch would keep for its whole life
     }
   }
 }

@@ -33,8 +33,9 @@ public interface Watch extends AutoCloseable {
 
   /**
    * Why the listener gets no changes now, although there may be some; empty while it is served. The
-   * storage may be out of reach, a record of any type unreadable, or the listener failing. Does not
-   * block.
+   * storage may be out of reach, a record of any type unreadable, the listener failing, or the
+   * master behind the position to resume at. The listener is not told when the watch has ended, but
+   * this says so. Does not block.
    */
   default Optional<String> trouble() {
     return Optional.empty();
@@ -61,7 +62,7 @@ public interface Watch extends AutoCloseable {
   /**
    * An update of {@code LeaderElector.watchAfter}, with what a client needs in order to resume.
    * While only other types change, one without changes comes every five seconds, so that the
-   * client's position stays recent.
+   * client's position stays recent. While nothing changes, none comes.
    *
    * @param update the changes. In a watch's first event, each has an empty {@code before}, and some
    *     may repeat what the client has

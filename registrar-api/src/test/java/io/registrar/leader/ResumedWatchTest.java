@@ -94,17 +94,48 @@ class ResumedWatchTest {
   }
 
   @Test
-  void aMasterThatStaysBehindResetsTheClientAndCatchesUpLater() throws Exception {
-    standby.current(LONG);
-    standbysLink.cutOff();
-    put(SHARD, "new");
-    standby.watchAfter(SHARD, positionAt(leader), events::add);
-    Event<Shard> stale = next();
-    assertThat(stale.reset()).isTrue();
-    assertThat(stale.update().wentBack()).isFalse();
-    assertThat(ids(stale)).doesNotContain("new");
+  void aMasterThatStaysBehindSaysSoAndResumesOnceItHasCaughtUp() throws Exception {
+    cutOffAndLeaveBehind();
+    Watch watch = standby.watchAfter(SHARD, positionAt(leader), events::add);
+    awaitBehind(watch);
+    put(SHARD, "changed");
     standbysLink.reconnect();
-    assertThat(ids(next())).containsExactly("new");
+    Event<Shard> first = next();
+    assertThat(first.update().wentBack()).isFalse();
+    assertThat(first.update().registry().get(SHARD, "new")).isPresent();
+    await().atMost(LONG).until(() -> watch.trouble().isEmpty());
+  }
+
+  @Test
+  void aMasterThatSeemedBehindAnnouncesALossOnceItReachesTheStorage() throws Exception {
+    cutOffAndLeaveBehind();
+    String[] parts = positionAt(leader).split(":", -1);
+    Watch watch = standby.watchAfter(SHARD, parts[0] + ":1:999:" + parts[3], events::add);
+    awaitBehind(watch);
+    standbysLink.reconnect();
+    Event<Shard> event = next();
+    assertThat(event.reset()).isTrue();
+    assertThat(event.update().wentBack()).isTrue();
+    await().atMost(LONG).until(() -> watch.trouble().isEmpty());
+  }
+
+  @Test
+  void aPositionOfAnotherRegistryIsResetEvenAtAMasterThatIsCutOff() throws Exception {
+    cutOffAndLeaveBehind();
+    standby.watchAfter(SHARD, "another:1:999:" + "0".repeat(32), events::add);
+    Event<Shard> event = next();
+    assertThat(event.reset()).isTrue();
+    assertThat(event.update().wentBack()).isFalse();
+  }
+
+  @Test
+  void aWatchThatWaitsEndsWithItsElector() throws Exception {
+    cutOffAndLeaveBehind();
+    Watch watch = standby.watchAfter(SHARD, positionAt(leader), events::add);
+    awaitBehind(watch);
+    standby.close();
+    assertThat(watch.trouble()).contains("the watch has ended");
+    assertThat(events).isEmpty();
   }
 
   @Test
@@ -137,6 +168,19 @@ class ResumedWatchTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> leader.watchAfter(SHARD, "17", events::add))
         .withMessageContaining("'17'");
+  }
+
+  private void cutOffAndLeaveBehind() throws Exception {
+    standby.current(LONG);
+    standbysLink.cutOff();
+    put(SHARD, "new");
+  }
+
+  private void awaitBehind(Watch watch) {
+    await()
+        .atMost(LONG)
+        .until(() -> !events.isEmpty() || watch.trouble().orElse("").contains("is behind"));
+    assertThat(events).isEmpty();
   }
 
   private static String positionAt(LeaderElector master) {

@@ -23,6 +23,7 @@ public record Resumption(Optional<List<RecordKey>> missed, String reason, boolea
   /** A standby may be a moment behind the master that the client comes from. */
   public static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(5);
 
+  private static final String BEHIND = "cannot resume: this master is behind";
   private static final Logger LOG = LoggerFactory.getLogger(Resumption.class);
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(2);
 
@@ -49,11 +50,16 @@ public record Resumption(Optional<List<RecordKey>> missed, String reason, boolea
       return new Resumption(Optional.empty(), "cannot resume: the registry went back", true);
     }
     String why =
-        behind ? "this master is behind" : "this master does not know the changes since then";
+        behind ? BEHIND : "cannot resume: this master does not know the changes since then";
     if (!seen.registry().equals(now.lineage().registry())) {
-      why = "the position is of another registry";
+      why = "cannot resume: the position is of another registry";
     }
-    return new Resumption(Optional.empty(), "cannot resume: " + why, false);
+    return new Resumption(Optional.empty(), why, false);
+  }
+
+  /** Whether this master's records are older than the client's, with no proof of a loss. */
+  public boolean isBehind() {
+    return reason.equals(BEHIND);
   }
 
   /** Whether commits that the client has seen are gone, and not merely unknown to this master. */

@@ -10,13 +10,18 @@ import java.util.function.Consumer;
 
 /** What a {@link WatchLoop} delivers to. Only the loop's thread calls it. */
 public interface Receiver<V> {
-  /** Whether the first update may show this state. If not, the loop soon asks again. */
+  /** Whether to ask {@link #beginsAt} now. If not, the loop soon asks again. Must not block. */
   default boolean mayBeginAt(State first) {
     return true;
   }
 
-  /** The keys that the first update must cover; empty for all records. May block briefly. */
-  default Optional<List<RecordKey>> missedUntil(State first) throws InterruptedException {
+  /** Decides whether the first update shows this state. May block briefly. */
+  default boolean beginsAt(State first) throws InterruptedException {
+    return true;
+  }
+
+  /** The keys that the first update must cover, as just decided; empty for all records. */
+  default Optional<List<RecordKey>> missed() {
     return Optional.empty();
   }
 

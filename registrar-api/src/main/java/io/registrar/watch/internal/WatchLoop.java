@@ -102,7 +102,7 @@ public final class WatchLoop<V> implements Watch {
   private void step() throws InterruptedException {
     try {
       State now = unseen();
-      if (now != null) {
+      if (now != null && (seen != null || listener.beginsAt(now))) {
         deliver(now);
       } else {
         refresh.run();
@@ -128,12 +128,11 @@ public final class WatchLoop<V> implements Watch {
         .orElse(null);
   }
 
-  private void deliver(State now) throws InterruptedException {
+  private void deliver(State now) {
     State before = seen;
     Records from = before == null ? Records.EMPTY : before.registry().records();
     Records to = now.registry().records();
-    Optional<List<RecordKey>> missed =
-        before == null ? listener.missedUntil(now) : Optional.empty();
+    Optional<List<RecordKey>> missed = before == null ? listener.missed() : Optional.empty();
     if (missed.isPresent()) {
       missed.get().stream().filter(selection.includes()).forEach(undelivered::add);
     } else {

@@ -1,6 +1,7 @@
 package io.registrar.example.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
@@ -10,6 +11,8 @@ import io.registrar.testing.TestRegistrar;
 import io.registrar.watch.Watch;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.AbstractList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -87,6 +90,36 @@ class LeaseTest {
     }
   }
 
+  @Test
+  void aResetThatBreaksOffLeavesTheClientItsRecordsAndTheirPosition(@TempDir Path work)
+      throws Exception {
+    Client client = new Client();
+    try (LeaderElector master = start(new SharedMemory(), work)) {
+      master.awaitLead(SOON).applyAndWait(LeaseTest::submit);
+      try (Watch watch = client.follow(master)) {
+        assertThat(client.applied.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+      }
+      String position = client.position;
+      List<Watch.Change<Job>> broken =
+          new AbstractList<>() {
+            @Override
+            public Watch.Change<Job> get(int index) {
+              throw new IllegalStateException("the stream broke");
+            }
+
+            @Override
+            public int size() {
+              return 1;
+            }
+          };
+      var update = new Watch.Update<>(master.current(SOON), broken, false);
+      assertThatIllegalStateException()
+          .isThrownBy(() -> client.apply(new Watch.Event<>(update, "later", true)));
+      assertThat(client.jobs).containsOnlyKeys(JOB.id());
+      assertThat(client.position).isEqualTo(position);
+    }
+  }
+
   private static LeaderElector start(SharedMemory memory, Path work) {
     return LeaderElector.on("memory", work, memory::open)
         .types(Job.TYPE, Lease.TYPE, JobEvent.TYPE)
@@ -94,7 +127,7 @@ class LeaseTest {
   }
 
   private static final class Client {
-    final Map<String, Job> jobs = new ConcurrentHashMap<>();
+    volatile Map<String, Job> jobs = new ConcurrentHashMap<>();
     final Semaphore applied = new Semaphore(0);
     private volatile String position = "";
 
@@ -103,12 +136,11 @@ class LeaseTest {
     }
 
     private void apply(Watch.Event<Job> event) {
-      if (event.reset()) {
-        jobs.clear();
-      }
+      Map<String, Job> next = event.reset() ? new ConcurrentHashMap<>() : jobs;
       for (Watch.Change<Job> change : event.update().changes()) {
-        jobs.compute(change.id(), (id, before) -> change.after().orElse(null));
+        next.compute(change.id(), (id, before) -> change.after().orElse(null));
       }
+      jobs = next;
       position = event.position();
       applied.release();
     }
