@@ -13,6 +13,7 @@ import io.registrar.spi.StoredRecord;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -25,6 +26,9 @@ import picocli.CommandLine.ParameterException;
  * opened storage. Reading fences no session.
  */
 public final class RegistrySource {
+  /** A standby waits a minute for its storage before it says why it has no snapshot. */
+  private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(90);
+
   private final CommandSpec verb;
   private final RegistryLocation place;
 
@@ -56,7 +60,7 @@ public final class RegistrySource {
 
   /** The client of the masters that were named. */
   public MasterClient client() throws CannotRunException {
-    return master.client(verb.commandLine(), "registrar snapshot save");
+    return master.client(verb.commandLine(), "registrar snapshot save", ANSWERED_WITHIN);
   }
 
   /**

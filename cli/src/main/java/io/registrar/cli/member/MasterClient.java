@@ -299,6 +299,8 @@ public final class MasterClient {
   private <T> HttpResponse<T> follow(
       URI first, Call call, BodyHandler<T> form, BodyCloser<T> closer)
       throws IOException, InterruptedException {
+    LoggerFactory.getLogger(MasterClient.class)
+        .debug("{} {} must be answered within {}", call.method(), call.path(), call.within());
     URI base = first;
     for (int sent = 0; ; sent++) {
       URI at = MasterUrls.at(base, call.path());

@@ -28,8 +28,11 @@ import picocli.CommandLine.Parameters;
           + " 'promote' it."
     })
 public final class MemberVerb extends MasterVerb {
-  /** Short, because a hung master must not hold up the list. */
-  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(8);
+  /** Just above the master's own limit, because a hung master must not hold up the list. */
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(12);
+
+  /** The master tries for two minutes to give a member an address, before it says why it cannot. */
+  private static final Duration ADDRESS_TIMEOUT = MasterClient.RESPONSE_TIMEOUT.plusMinutes(2);
 
   public MemberVerb() {
     super("list, add, promote, move or remove", "registrar member list");
@@ -120,7 +123,7 @@ public final class MemberVerb extends MasterVerb {
               + "'");
     }
     int id = id("add", place.substring(0, at));
-    JsonNode answer = client().ask("PUT", "/members/" + id, address(place, at));
+    JsonNode answer = client(ADDRESS_TIMEOUT).ask("PUT", "/members/" + id, address(place, at));
     out().println("Start the new member with these flags; give the last one to every other member");
     out().println("at its next start:");
     String flags = answer.path("flags").asText();
@@ -159,7 +162,8 @@ public final class MemberVerb extends MasterVerb {
               + "'");
     }
     int id = id("move", place.substring(0, at));
-    JsonNode answer = client().ask("PUT", "/members/" + id + "/address", address(place, at));
+    JsonNode answer =
+        client(ADDRESS_TIMEOUT).ask("PUT", "/members/" + id + "/address", address(place, at));
     out().println("member " + id + " now has the address " + place.substring(at + 1));
     out().println("Use these flags at its next start:");
     out().println("  " + answer.path("flags").asText());

@@ -1,0 +1,125 @@
+package io.registrar.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.sun.net.httpserver.HttpServer;
+import io.registrar.cli.member.MasterClient;
+import io.registrar.spi.StorageCatalog;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+
+/**
+ * Every verb waits longer than a master with default settings may take, so that the operator gets
+ * the master's reason. The verbs are found in the command, and their limits in its log.
+ */
+@Isolated
+class AnswerLimitsTest {
+  /** The arguments of the verbs that need some, and of the forms that send other requests. */
+  private static final Map<String, List<String>> FORMS =
+      Map.ofEntries(
+          Map.entry("get", List.of("job j1")),
+          Map.entry("put", List.of("job j1 WORK/value")),
+          Map.entry("delete", List.of("job j1")),
+          Map.entry("set-aside", List.of("job j1")),
+          Map.entry("take-back", List.of("job j1")),
+          Map.entry("watch", List.of("--times=1")),
+          Map.entry("logging", List.of("", "debug")),
+          Map.entry("member list", List.of("", "--check")),
+          Map.entry("member add", List.of("4@127.0.0.1:1")),
+          Map.entry("member move", List.of("4@127.0.0.1:1")),
+          Map.entry("member promote", List.of("4", "4 --seconds=1", "4 --seconds=3600")),
+          Map.entry("member remove", List.of("4", "4 --seconds=1", "4 --seconds=3600")),
+          Map.entry("upgrade finish", List.of("", "--seconds=1", "--seconds=3600")),
+          Map.entry("snapshot save", List.of("WORK/saved")),
+          Map.entry("migrate", List.of("--registry=leveldb --work_dir=WORK/new")));
+
+  private final Logger log = (Logger) LoggerFactory.getLogger(MasterClient.class);
+  private final ListAppender<ILoggingEvent> requests = new ListAppender<>();
+  @TempDir private Path work;
+  private HttpServer master;
+
+  @BeforeEach
+  void start() throws Exception {
+    Files.writeString(work.resolve("value"), "{}");
+    master = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    master.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(503, -1);
+          exchange.close();
+        });
+    master.start();
+    requests.start();
+    log.addAppender(requests);
+    log.setAdditive(false);
+    log.setLevel(Level.DEBUG);
+  }
+
+  @AfterEach
+  void stop() {
+    log.setLevel(null);
+    log.setAdditive(true);
+    log.detachAppender(requests);
+    master.stop(0);
+  }
+
+  static Stream<String> commands() {
+    return verbs("", RegistrarCommand.with(StorageCatalog.discover()))
+        .flatMap(verb -> FORMS.getOrDefault(verb, List.of("")).stream().map(it -> verb + " " + it));
+  }
+
+  private static Stream<String> verbs(String name, CommandLine command) {
+    if (command.getSubcommands().isEmpty()) {
+      return Stream.of(name).filter(it -> command.getCommandSpec().findOption("--master") != null);
+    }
+    return command.getSubcommands().entrySet().stream()
+        .flatMap(it -> verbs((name + " " + it.getKey()).strip(), it.getValue()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void theMastersLimitIsBelowTheCommands(String command) throws Exception {
+    List<String> arguments = new ArrayList<>();
+    for (String word : command.strip().split(" ", -1)) {
+      arguments.add(word.replace("WORK", work.toString()));
+    }
+    arguments.add("--master=http://127.0.0.1:" + master.getAddress().getPort());
+    StringWriter said = new StringWriter();
+    Main.run(new PrintWriter(said), new PrintWriter(said), arguments.toArray(String[]::new));
+
+    int judged = 0;
+    for (ILoggingEvent event : requests.list) {
+      Object[] it = event.getArgumentArray();
+      // A stream that is slow to open is left for a snapshot, whose answer is the one reported.
+      if (it.length == 3 && !it[1].toString().startsWith("/watch")) {
+        assertThat((Duration) it[2])
+            .as("'%s' waits for %s %s", command, it[0], it[1])
+            .isGreaterThan(MasterLimits.of(it[0].toString(), URI.create(it[1].toString())));
+        judged++;
+      }
+    }
+    assertThat(judged).as("requests of '%s'; is it in FORMS? %s", command, said).isPositive();
+  }
+}
