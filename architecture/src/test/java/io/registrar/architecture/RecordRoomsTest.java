@@ -1,5 +1,7 @@
 package io.registrar.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -31,8 +33,9 @@ class RecordRoomsTest {
           .that()
           .resideInAPackage(JSON)
           .should()
-          .onlyDependOnClassesThat()
-          .resideInAnyPackage(JSON, "com.fasterxml.jackson..", "java..", "org.jspecify..");
+          .onlyDependOnClassesThat(
+              resideInAnyPackage(JSON, "com.fasterxml.jackson..", "java..", "org.jspecify..")
+                  .or(name("io.registrar.internal.LostFields")));
 
   @ArchTest
   static final ArchRule onlyRecordsUseThem =

@@ -88,6 +88,27 @@ class RepairCommandTest {
         .contains("release has no repairs");
   }
 
+  @Test
+  void unreadableRecordsAreSetAsideOnlyOnceTheirNumberWasShown() throws Exception {
+    String master =
+        master(200, "{\"version\":7,\"count\":3,\"ids\":[\"a\",\"b\"],\"digest\":\"" + OLD + "\"}");
+    assertThat(
+            terminal.succeed(
+                "set-aside", "job", "--unreadable", "--dry_run", "--replaces=" + OLD, master))
+        .contains("job: 3", "the first 2", "--replaces=" + OLD);
+    assertThat(terminal.fail(ExitStatus.CANNOT_RUN, "set-aside", "job", "--unreadable", master))
+        .contains("nothing was changed");
+    terminal.fail(ExitStatus.USAGE, "set-aside", "job", "j", "--unreadable", master);
+    assertThat(terminal.fail(ExitStatus.USAGE, "set-aside", "job", master)).contains("'ID'");
+    assertThat(asked).containsOnly("GET /record/unreadable?kind=job ");
+    assertThat(terminal.succeed("set-aside", "job", "--unreadable", "--replaces=" + OLD, master))
+        .contains("set aside at version 7", "holds no more: 1");
+    assertThat(asked)
+        .last()
+        .isEqualTo(
+            "POST /record/set-aside-many?kind=job&replaces=" + OLD + " {\"ids\":[\"a\",\"b\"]}");
+  }
+
   private static String change(String before, String after) {
     return "{\"version\":7,\"changes\":true,\"keptAs\":\"x\",\"before\":"
         + value(before)

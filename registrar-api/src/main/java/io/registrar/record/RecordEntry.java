@@ -180,7 +180,7 @@ final class RecordEntry extends TreeEntry {
     if (decoded == null) {
       decoded = type.decodeIfAllKnown(bytes);
       if (decoded == null) {
-        decoded = type.decode(bytes);
+        decoded = Misreading.decode(type, key(), bytes);
       } else {
         unknown = Unknown.NONE;
       }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.LostFields;
 import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.MasterInfo;
@@ -33,6 +34,7 @@ import java.util.TreeSet;
  * <pre>{@code
  * SnapshotCheck check = SnapshotCheck.of(backup, Job.TYPE);
  * assertThat(check.unreadable()).isEmpty();
+ * assertThat(check.misread()).isEmpty();
  * }</pre>
  *
  * <p>It does not check the results in the receipts of {@link io.registrar.RequestKey}, since a
@@ -40,13 +42,15 @@ import java.util.TreeSet;
  * repeat of that request is refused. To test that, decode a result of the running version with
  * {@link JsonCodec#of} the new type.
  *
- * <p>Its texts quote no value, since they end up in the logs of builds. Immutable.
+ * <p>Its texts quote no value but the name of a missing class, since they end up in the logs of
+ * builds. Immutable.
  */
 public final class SnapshotCheck {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
   private final Map<RecordKey, String> unreadable = new TreeMap<>();
+  private final Map<RecordKey, String> misread = new TreeMap<>();
   private final Map<RecordKey, String> rewritten = new TreeMap<>();
 
   private SnapshotCheck() {}
@@ -83,6 +87,15 @@ public final class SnapshotCheck {
   }
 
   /**
+   * The records that are read with a loss, as a stored 0.5 is by an {@code int}; in order, each
+   * with the fields. A master leads with them, and logs a warning. Only a {@link JsonCodec} finds
+   * any.
+   */
+  public Map<RecordKey, String> misread() {
+    return Collections.unmodifiableMap(misread);
+  }
+
+  /**
    * The readable records that their type writes differently, or refuses to write; in order, each
    * with what differs. In JSON that is a field which the type adds, alters or does not know, even
    * though a rewrite preserves the last; spacing and the order of fields do not count.
@@ -94,6 +107,7 @@ public final class SnapshotCheck {
   private <V> void add(RecordType<V> type, StoredRecord stored) {
     RecordKey key = stored.key();
     V value;
+    Set<String> lost = LostFields.begin();
     try {
       value = type.codec().decode(stored.value().clone());
       if (!type.keyOf(value).equals(key)) {
@@ -103,6 +117,9 @@ public final class SnapshotCheck {
     } catch (RuntimeException e) {
       unreadable.put(key, Unreadable.causeOf(e));
       return;
+    }
+    if (!lost.isEmpty()) {
+      misread.put(key, "its type cannot hold what is stored in " + lost);
     }
     try {
       Records.EMPTY.with(type, value); // refuses what an operation could not put

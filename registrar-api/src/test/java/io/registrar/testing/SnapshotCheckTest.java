@@ -79,6 +79,28 @@ class SnapshotCheckTest {
   }
 
   @Test
+  void aFractionInAWholeNumberIsMisread() throws Exception {
+    record Wide(String id, double weight) {}
+    record Narrow(String id, int weight) {}
+    RecordType<Wide> wide = RecordType.json("job", Wide.class, Wide::id);
+    Path file = backup.resolveSibling("weights");
+    try (TestRegistrar newer = TestRegistrar.of(wide)) {
+      newer.apply(
+          edit -> {
+            edit.put(wide, new Wide("j1", 0.5));
+            edit.put(wide, new Wide("j2", 2));
+            return true;
+          });
+      SnapshotFile.save(newer.registrar().snapshot(), file, Progress.NONE);
+    }
+    SnapshotCheck check = SnapshotCheck.of(file, RecordType.json("job", Narrow.class, Narrow::id));
+    assertThat(check.unreadable()).isEmpty();
+    assertThat(check.misread())
+        .isEqualTo(Map.of(wide.key("j1"), "its type cannot hold what is stored in [weight]"));
+    assertThat(SnapshotCheck.of(file, wide).misread()).isEmpty();
+  }
+
+  @Test
   void aTruncatedFileDoesNotPass() throws Exception {
     byte[] whole = Files.readAllBytes(backup);
     Files.write(backup, Arrays.copyOf(whole, whole.length - 30));

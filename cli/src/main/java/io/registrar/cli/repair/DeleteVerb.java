@@ -3,6 +3,7 @@ package io.registrar.cli.repair;
 import io.registrar.cli.CannotRunException;
 import java.net.http.HttpRequest.BodyPublishers;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** [Internal] {@code registrar delete}: removes one record. */
 @Command(
@@ -13,7 +14,15 @@ import picocli.CommandLine.Command;
       "Deleting a record of the kind registrar-set-aside is final."
     })
 public final class DeleteVerb extends RepairVerb {
+  @Parameters(index = "1", paramLabel = "ID", description = "The record's id.")
+  private String id = "";
+
   public DeleteVerb() {}
+
+  @Override
+  String id() {
+    return id;
+  }
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {

@@ -16,6 +16,9 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = "Creates or replaces one record, and sets its old value aside.")
 public final class PutVerb extends RepairVerb {
+  @Parameters(index = "1", paramLabel = "ID", description = "The record's id.")
+  private String id = "";
+
   /** No master takes a larger request. */
   private static final int MAX_BYTES = 2 * 1024 * 1024;
 
@@ -26,6 +29,11 @@ public final class PutVerb extends RepairVerb {
   private Path file = NamedFiles.STANDARD;
 
   public PutVerb() {}
+
+  @Override
+  String id() {
+    return id;
+  }
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {

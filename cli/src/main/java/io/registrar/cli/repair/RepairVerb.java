@@ -34,9 +34,6 @@ abstract class RepairVerb implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "KIND", description = "The record's kind.")
   private String kind = "";
 
-  @Parameters(index = "1", paramLabel = "ID", description = "The record's id.")
-  private String id = "";
-
   @Option(
       names = "--replaces",
       paramLabel = "DIGEST",
@@ -49,6 +46,9 @@ abstract class RepairVerb implements Callable<Integer> {
 
   @Mixin private final ConnectionFlags master = new ConnectionFlags();
   @Mixin private final HelpFlag help = new HelpFlag();
+
+  /** Each verb declares the id, because one of them can do without it. */
+  abstract @Nullable String id();
 
   /**
    * Sends the request, and prints its outcome.
@@ -63,7 +63,7 @@ abstract class RepairVerb implements Callable<Integer> {
         "?kind="
             + kind
             + "&id="
-            + URLEncoder.encode(id, StandardCharsets.UTF_8)
+            + URLEncoder.encode(key.id(), StandardCharsets.UTF_8)
             + digest("replaces", replaces)
             + more
             + (dryRun ? "&dry_run=true" : "");
@@ -99,7 +99,25 @@ abstract class RepairVerb implements Callable<Integer> {
     }
   }
 
+  /** The request for all unreadable records of the kind, which takes no id. */
+  final UnreadableRecords unreadableOfKind() throws CannotRunException {
+    if (id() != null) {
+      throw new ParameterException(spec.commandLine(), "give an ID or --unreadable, not both");
+    }
+    String expected = digest("replaces", replaces);
+    return new UnreadableRecords(
+        master.client(spec.commandLine(), "registrar list", ANSWERED_WITHIN),
+        kind,
+        expected,
+        dryRun,
+        spec.commandLine().getOut());
+  }
+
   private RecordKey key() {
+    String id = id();
+    if (id == null) {
+      throw new ParameterException(spec.commandLine(), "Missing required parameter: 'ID'");
+    }
     try {
       return new RecordKey(kind, id);
     } catch (IllegalArgumentException e) {

@@ -5,6 +5,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** [Internal] {@code registrar take-back}: undoes a repair. */
 @Command(
@@ -12,6 +13,9 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = "Restores a value that was replaced, deleted or set aside.")
 public final class TakeBackVerb extends RepairVerb {
+  @Parameters(index = "1", paramLabel = "ID", description = "The record's id.")
+  private String id = "";
+
   @Option(
       names = "--digest",
       paramLabel = "DIGEST",
@@ -19,6 +23,11 @@ public final class TakeBackVerb extends RepairVerb {
   private @Nullable String which;
 
   public TakeBackVerb() {}
+
+  @Override
+  String id() {
+    return id;
+  }
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** One run of an operation: the records as it has left them, and its notes for the history. */
 public final class Draft {
   private static final Logger LOG = LoggerFactory.getLogger(Draft.class);
-  private static final int MAX_SUBJECTS_LENGTH = 16 * 1024; // characters in one entry
+  public static final int MAX_SUBJECTS_LENGTH = 16 * 1024; // characters in one entry
 
   private final Principal principal;
   private final Ages ages;

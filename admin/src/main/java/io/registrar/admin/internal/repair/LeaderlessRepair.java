@@ -1,5 +1,6 @@
 package io.registrar.admin.internal.repair;
 
+import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.RecoveryException;
@@ -13,7 +14,6 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
-import io.registrar.record.SetAside;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -23,6 +23,7 @@ import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Repairs at a master that cannot lead because of a record, and only what it cannot read. */
 record LeaderlessRepair(LeaderElector elector) {
@@ -56,13 +57,16 @@ record LeaderlessRepair(LeaderElector elector) {
   }
 
   /** Reads without a session, so that a refusal or a dry run needs no election. */
-  Registry read(RecordKey key) {
-    Storage storage = ElectorView.of(elector).lastStorage().orElseThrow(NotLeadingException::new);
+  Registry read(Predicate<RecordKey> wanted) {
+    return read(
+        ElectorView.of(elector).lastStorage().orElseThrow(NotLeadingException::new), wanted);
+  }
+
+  static Registry read(Storage storage, Predicate<RecordKey> wanted) {
     try (Snapshot snapshot = storage.read(READ_WITHIN)) {
       List<StoredRecord> needed = new ArrayList<>();
       for (var next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
-        RecordKey found = next.get().key();
-        if (found.equals(key) || found.kind().equals(SetAside.KIND)) {
+        if (wanted.test(next.get().key())) {
           needed.add(next.get());
         }
       }
@@ -76,18 +80,22 @@ record LeaderlessRepair(LeaderElector elector) {
   static RepairRequest.Plan confined(RepairRequest.Plan plan, ValueCheck check) {
     return records -> {
       Replacement change = plan.on(records);
-      if (change.changes() && change.before().flatMap(check::fault).isEmpty()) {
-        throw new Refusal(
-            Refusal.Cause.CONFLICT,
-            "nothing was changed: this master does not lead, and so touches only records that it cannot read; "
-                + change.key()
-                + " is none of them, as 'registrar status' shows");
-      }
+      requireUnreadable(change, check);
       return change;
     };
   }
 
-  Outcome<Replacement> run(RepairOperation operation, Principal principal)
+  static void requireUnreadable(Replacement change, ValueCheck check) throws Refusal {
+    if (change.changes() && change.before().flatMap(check::fault).isEmpty()) {
+      throw new Refusal(
+          Refusal.Cause.CONFLICT,
+          "nothing was changed: this master does not lead, and so touches only records that it cannot read; "
+              + change.key()
+              + " is none of them, as 'registrar status' shows");
+    }
+  }
+
+  <R> Outcome<R> run(Operation<R> operation, Principal principal)
       throws RegistrarException, InterruptedException {
     try {
       return ElectorView.of(elector).repair().run(operation, principal, ELECTED_WITHIN);

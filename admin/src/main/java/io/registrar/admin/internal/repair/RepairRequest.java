@@ -39,7 +39,7 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
   }
 
   Replacement put(Records records, byte[] sent) throws Refusal {
-    requireNotOurs();
+    requireNotOurs(key().kind());
     Optional<byte[]> before = records.bytes(key());
     boolean same = Arrays.equals(before.orElse(null), sent) && check.fault(sent).isEmpty();
     byte[] after = same ? sent : check.accepted(sent);
@@ -53,7 +53,7 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
   }
 
   Replacement setAside(Records records) throws Refusal {
-    requireNotOurs();
+    requireNotOurs(key().kind());
     return remove(records);
   }
 
@@ -61,7 +61,7 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
    * @param which the digest of the value, needed if several were set aside
    */
   Replacement takeBack(Records records, Optional<Digest> which) throws Refusal {
-    requireNotOurs();
+    requireNotOurs(key().kind());
     Optional<byte[]> before = records.bytes(key());
     if (which.isPresent() && which.equals(before.map(this::digest))) {
       return storing(before, before.orElseThrow(), Optional.empty());
@@ -140,8 +140,7 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
     throw new Refusal(Refusal.Cause.CONFLICT, "nothing was changed: the record " + key() + why);
   }
 
-  private void requireNotOurs() throws Refusal {
-    String kind = key().kind();
+  static void requireNotOurs(String kind) throws Refusal {
     if (kind.startsWith("registrar-")
         || kind.equals(AuditEntry.TYPE.kind())
         || kind.equals(MasterInfo.TYPE.kind())) {

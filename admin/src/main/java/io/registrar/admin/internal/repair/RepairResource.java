@@ -7,10 +7,12 @@ import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.RegistrarOptions;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.http.Caller;
 import io.registrar.admin.internal.http.ChangeResponse;
+import io.registrar.admin.internal.http.JsonBody;
 import io.registrar.admin.internal.http.JsonResponses;
 import io.registrar.admin.internal.http.NotLeadingException;
 import io.registrar.admin.internal.http.Query;
@@ -22,13 +24,15 @@ import io.registrar.admin.internal.state.Leader;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Digest;
 import io.registrar.record.Registry;
+import io.registrar.record.SetAside;
 import io.registrar.snapshot.Selection;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.Storage;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Serves {@code /record}, where an administrator changes one record of any kind. */
+/** Serves {@code /record}, where an administrator changes records of any kind. */
 public record RepairResource(AdminSettings settings, Leader leader) implements Resource {
   private static final List<String> PARAMETERS = List.of("kind", "id", "replaces", "dry_run");
 
@@ -38,6 +42,9 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
     routes.local(HandlerType.DELETE, "/record", Permission.ADMINISTER, this::delete);
     routes.local(HandlerType.POST, "/record/set-aside", Permission.ADMINISTER, this::setAside);
     routes.local(HandlerType.POST, "/record/take-back", Permission.ADMINISTER, this::takeBack);
+    routes.local(HandlerType.GET, "/record/unreadable", Permission.ADMINISTER, this::unreadable);
+    routes.local(
+        HandlerType.POST, "/record/set-aside-many", Permission.ADMINISTER, this::setAsideMany);
   }
 
   private void put(Context ctx) throws RegistrarException {
@@ -65,6 +72,85 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
     RepairRequest request = request(query);
     Optional<Digest> which = digest(query, "digest");
     answer(ctx, target, request, "record taken back", records -> request.takeBack(records, which));
+  }
+
+  /** Never redirected: the answer depends on this master's types. */
+  private void unreadable(Context ctx) {
+    String kind = kind(Query.of(ctx, List.of("kind")));
+    Storage storage =
+        view()
+            .lastStorage()
+            .orElseThrow(
+                () ->
+                    new RequestException(503, "this master has not opened its storage; try again"));
+    Registry now = LeaderlessRepair.read(storage, key -> key.kind().equals(kind));
+    Outcome<UnreadableOfKind> outcome;
+    try {
+      RepairRequest.requireNotOurs(kind);
+      outcome =
+          new Outcome.Unchanged<>(
+              UnreadableOfKind.among(now.records(), kind, options(), storage.limits()),
+              now.version());
+    } catch (Refusal refused) {
+      outcome = new Outcome.Refused<>(refused.cause(), String.valueOf(refused.getMessage()));
+    }
+    send(ctx, ChangeResponse.to(outcome, it -> new ChangeResponse(200, it::writeTo)));
+  }
+
+  private void setAsideMany(Context ctx) throws RegistrarException {
+    Target target = target();
+    Query query = Query.of(ctx, List.of("kind", "replaces"));
+    String kind = kind(query);
+    List<String> ids = JsonBody.parse(RequestBody.read(ctx), List.of("ids")).textList("ids");
+    Optional<Digest> replaces = digest(query, "replaces");
+    if (ids.isEmpty() || replaces.isEmpty()) {
+      throw RequestException.malformed(
+          "give the ids, and their digest as 'replaces', as /record/unreadable names them");
+    }
+    List<RecordKey> keys =
+        JsonBody.valid(() -> ids.stream().distinct().map(id -> new RecordKey(kind, id)).toList());
+    Outcome<Integer> outcome;
+    try {
+      outcome = run(new SetAsideMany(keys, replaces.get()), kind, target, Caller.of(ctx));
+    } catch (Refusal refused) {
+      outcome = new Outcome.Refused<>(refused.cause(), String.valueOf(refused.getMessage()));
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
+    send(
+        ctx,
+        ChangeResponse.to(
+            outcome,
+            count -> new ChangeResponse(200, json -> json.writeNumberField("count", count))));
+  }
+
+  private Outcome<Integer> run(
+      SetAsideMany operation, String kind, Target target, Principal principal)
+      throws Refusal, RegistrarException, InterruptedException {
+    if (target.registrar().isPresent()) {
+      return target.registrar().get().applyAndWait(operation, principal);
+    }
+    LeaderlessRepair repair = target.leaderless().orElseThrow();
+    // The digest ensures that the commit moves the values that are judged here.
+    for (Replacement move : operation.plan(repair.read(key -> key.kind().equals(kind)).records())) {
+      LeaderlessRepair.requireUnreadable(move, ValueCheck.of(move.key(), options()));
+    }
+    return repair.run(operation, principal);
+  }
+
+  private static String kind(Query query) {
+    return query
+        .selection()
+        .kind()
+        .orElseThrow(() -> RequestException.malformed("name the kind, as in ?kind=job"));
+  }
+
+  private static void send(Context ctx, ChangeResponse response) {
+    JsonResponses.send(ctx, response.status(), response.content());
+  }
+
+  private RegistrarOptions options() {
+    return view().placement().options();
   }
 
   /** Who makes the change: one of the two. */
@@ -100,8 +186,7 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
               throw RequestException.malformed("the parameter 'dry_run' must be true or false");
         };
     RecordKey key = new RecordKey(named.kind().get(), named.id().get());
-    return new RepairRequest(
-        ValueCheck.of(key, view().placement().options()), digest(query, "replaces"), run);
+    return new RepairRequest(ValueCheck.of(key, options()), digest(query, "replaces"), run);
   }
 
   private static Optional<Digest> digest(Query query, String name) {
@@ -122,7 +207,10 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
     Registry now =
         registrar != null
             ? registrar.registry()
-            : target.leaderless().orElseThrow().read(request.key());
+            : target
+                .leaderless()
+                .orElseThrow()
+                .read(key -> key.equals(request.key()) || key.kind().equals(SetAside.KIND));
     Outcome<Replacement> outcome;
     try {
       Replacement change = plan.on(now.records());
@@ -138,13 +226,15 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
     } catch (Refusal refused) {
       outcome = new Outcome.Refused<>(refused.cause(), String.valueOf(refused.getMessage()));
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw RequestException.plain(
-          500, "this master is stopping, and the outcome is unknown; repeat the request later");
+      throw interrupted();
     }
-    ChangeResponse response =
-        ChangeResponse.to(outcome, it -> new ChangeResponse(200, it::writeTo));
-    JsonResponses.send(ctx, response.status(), response.content());
+    send(ctx, ChangeResponse.to(outcome, it -> new ChangeResponse(200, it::writeTo)));
+  }
+
+  private static RequestException interrupted() {
+    Thread.currentThread().interrupt();
+    return RequestException.plain(
+        500, "this master is stopping, and the outcome is unknown; repeat the request later");
   }
 
   /** The commit checks this too, but a dry run makes none. */

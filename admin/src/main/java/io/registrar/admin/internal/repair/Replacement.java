@@ -6,7 +6,6 @@ import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.SpareCopy;
 import io.registrar.internal.edit.Verbatim;
 import io.registrar.record.Digest;
-import io.registrar.record.RecordType;
 import io.registrar.record.SetAside;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
@@ -65,8 +64,17 @@ record Replacement(
     if (!changes()) {
       return;
     }
-    RecordType<?> type = Verbatim.typeOf(key);
-    edit.remove(type, key.id());
+    store(edit);
+    edit.decisions(
+        action,
+        Verbatim.typeOf(key),
+        List.of(key.id()),
+        "from " + name(before) + " to " + name(after));
+  }
+
+  /** Makes the change, and leaves the history to the caller. */
+  void store(Draft edit) throws Refusal {
+    edit.remove(Verbatim.typeOf(key), key.id());
     if (taken.isPresent()) {
       edit.remove(Verbatim.typeOf(taken.get()), taken.get().id());
     }
@@ -77,7 +85,6 @@ record Replacement(
     }
     spare().ifPresent(copy -> edit.putStored(new StoredRecord(copy, after.orElseThrow())));
     after.ifPresent(value -> edit.putStored(new StoredRecord(key, value)));
-    edit.decisions(action, type, List.of(key.id()), "from " + name(before) + " to " + name(after));
   }
 
   void writeTo(JsonGenerator json) throws IOException {

@@ -30,6 +30,11 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
     return type.flatMap(known -> fault(known, value));
   }
 
+  /** As {@link #fault}, but a kind without a type counts too. */
+  Optional<String> obstacle(byte[] value) {
+    return type.isEmpty() ? Optional.of("this master has no type of that kind") : fault(value);
+  }
+
   private <V> Optional<String> fault(RecordType<V> known, byte[] value) {
     try {
       RecordKey claimed = known.keyOf(known.codec().decode(value.clone()));

@@ -105,6 +105,7 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
             .addModules(modules) // before our checks and settings, because the later one wins
             .addModule(new StorableText())
             .addModule(FieldAliases.reading())
+            .addModule(LossyReads.module())
             .defaultPropertyInclusion(
                 JsonInclude.Value.construct(
                     JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
