@@ -31,8 +31,12 @@ final class Database implements AutoCloseable {
     this.settings = settings;
     watchdog = new Watchdog(registry.text());
     system =
-        new ServerIdentityGuard(registry.text(), settings.acceptedSystem(), settings.spelling());
-    hosts = new HostConnector(registry, settings, watchdog);
+        new ServerIdentityGuard(
+            registry.text(),
+            settings.acceptedSystem(),
+            settings.spelling(),
+            dialect().successions(registry));
+    hosts = new HostConnector(registry, settings, watchdog, system);
     primary = new Primary(settings, hosts, system);
     pool = new ReadPool(registry, primary, watchdog, settings);
     heads = new HeadTable(dialect(), registry);

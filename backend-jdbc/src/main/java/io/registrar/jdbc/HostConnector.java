@@ -34,9 +34,12 @@ final class HostConnector {
   private final RegistryName registry;
   private final JdbcSettings settings;
   private final Watchdog watchdog;
+  private final ServerIdentityGuard system;
   private final ServerWarnings warnings = new ServerWarnings();
 
-  HostConnector(RegistryName registry, JdbcSettings settings, Watchdog watchdog) {
+  HostConnector(
+      RegistryName registry, JdbcSettings settings, Watchdog watchdog, ServerIdentityGuard system) {
+    this.system = system;
     this.registry = registry;
     this.settings = settings;
     this.watchdog = watchdog;
@@ -57,13 +60,18 @@ final class HostConnector {
     }
   }
 
-  /** Opens a connection without checking whether the server may be used. */
+  /**
+   * Opens a connection without checking whether the server may be used. Any login may reveal an
+   * accepted successor, also while the old server answers.
+   */
   Login connect(DatabaseAddress host, Deadline deadline) throws SQLException {
     Connection connection = logIn(host, deadline);
     try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
       // The socket timeout covered only the login; from now on the watchdog bounds every call.
       connection.setNetworkTimeout(Runnable::run, 0);
-      return noted(new Login(host, connection, host.dialect().setUp(connection, host)));
+      ServerState server = host.dialect().setUp(connection, host);
+      system.followAcceptance(server, connection);
+      return noted(new Login(host, connection, server));
     } catch (SQLException | JdbiException | Error e) {
       Watchdog.abort(connection);
       throw e;

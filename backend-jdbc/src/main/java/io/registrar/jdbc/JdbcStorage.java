@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.ReplaceableServer;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One registry in an SQL database. */
-final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
+final class JdbcStorage implements Storage, MergedChanges, HeadLookup, ReplaceableServer {
   private static final Set<Capability> CAPABILITIES =
       Set.of(Capability.DURABLE, Capability.SHARED, Capability.ELECTION);
 
@@ -223,6 +224,17 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
       }
     } catch (SQLException e) {
       throw failed("upgrade the tables", deadline, e);
+    }
+  }
+
+  @Override
+  public boolean acceptSystem(long old, long next, Duration timeout) throws StorageException {
+    requireOpen();
+    Deadline deadline = Deadline.after(timeout);
+    try {
+      return new SystemAcceptance(database, old, next, deadline).record();
+    } catch (SQLException e) {
+      throw failed("accept the system", deadline, e);
     }
   }
 

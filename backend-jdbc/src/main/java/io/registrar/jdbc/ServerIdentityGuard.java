@@ -1,9 +1,13 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.ReplaceableServer;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.Successions;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.OptionSpelling;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +17,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks the system identifier and timeline of the registry's server, and rejects other servers.
  * Each promotion of a standby begins a new timeline, with the next number: a higher one is accepted
- * and logged, and a lower one is a primary that was replaced and has come back. May be used by any
- * thread.
+ * and logged, and a lower one is a primary that was replaced and has come back. Another system is
+ * followed only if it holds the operator's acceptance as the successor of the known one. May be
+ * used by any thread.
  */
 final class ServerIdentityGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ServerIdentityGuard.class);
@@ -24,12 +29,18 @@ final class ServerIdentityGuard {
   private final String registry;
   private final Optional<Long> accepted;
   private final String acceptOption;
+  private final Optional<Successions> successions;
   private boolean explicitlyAccepted;
   private @Nullable Long systemId;
   private int timeline;
   private long promotions;
 
-  ServerIdentityGuard(String registry, Optional<Long> accepted, OptionSpelling spelling) {
+  ServerIdentityGuard(
+      String registry,
+      Optional<Long> accepted,
+      OptionSpelling spelling,
+      Optional<Successions> successions) {
+    this.successions = successions;
     this.acceptOption = spelling.of("jdbc_accept_system");
     this.registry = registry;
     this.accepted = accepted;
@@ -47,6 +58,17 @@ final class ServerIdentityGuard {
     explicitlyAccepted = accepted.isPresent() && accepted.get() == server.systemId();
     systemId = explicitlyAccepted || head.systemId() == 0 ? server.systemId() : head.systemId();
     timeline = explicitlyAccepted || head.timeline() == 0 ? server.timeline() : head.timeline();
+    if (awaitsAcceptance(server)) {
+      server.requireFit();
+      throw new UnfitServerException(
+          UnfitServerException.Reason.UNACCEPTED,
+          otherSystem(server)
+              + acceptCommand(server)
+              + ", or start with "
+              + acceptOption
+              + "="
+              + server.systemId());
+    }
     require(server);
     if (server.systemId() == 0) {
       LOG.warn(
@@ -61,20 +83,58 @@ final class ServerIdentityGuard {
   }
 
   /**
-   * Adopts the timeline seen by an earlier run, unless the operator has accepted this server.
+   * Adopts the timeline seen by an earlier run, unless the operator has accepted this server. A
+   * master that has only reopened its storage also keeps its system: every server's head names that
+   * server, so the head cannot tell it from a copy or a predecessor.
    *
    * @param seen an earlier result of {@link #toRemember}
    */
   synchronized void recall(Map<String, Long> seen) {
     long last = seen.getOrDefault(TIMELINE, 0L);
-    if (!explicitlyAccepted && last > timeline && isExpected(seen.getOrDefault(SYSTEM_ID, 0L))) {
+    long system = seen.getOrDefault(SYSTEM_ID, 0L);
+    if (isExpected(system)) {
+      if (!explicitlyAccepted && last > timeline) {
+        timeline = Math.toIntExact(last);
+      }
+    } else if (successions.isPresent() && seen.containsKey(ReplaceableServer.STILL_RUNNING)) {
+      systemId = system;
       timeline = Math.toIntExact(last);
+      explicitlyAccepted = false;
+    }
+  }
+
+  /** Leaves the known system for good, if this primary was accepted as its successor. */
+  void followAcceptance(ServerState server, Connection connection) throws SQLException {
+    long known;
+    synchronized (this) {
+      if (systemId == null || !awaitsAcceptance(server) || server.objection().isPresent()) {
+        return;
+      }
+      known = systemId;
+    }
+    successions
+        .orElseThrow()
+        .of(known, connection)
+        .filter(next -> next.systemId() == server.systemId())
+        .ifPresent(next -> follow(known, next));
+  }
+
+  private synchronized void follow(long old, Successions.Successor next) {
+    if (systemId != null && systemId == old) {
+      LOG.warn(
+          "The registry {} is now on the system {}, which was accepted in place of {}.",
+          registry,
+          next.systemId(),
+          old);
+      systemId = next.systemId();
+      timeline = next.timeline();
+      explicitlyAccepted = false;
     }
   }
 
   /** The system identifier and the highest timeline seen. */
   synchronized Map<String, Long> toRemember() {
-    return systemId == null || timeline == 0
+    return systemId == null || (systemId == 0 && timeline == 0)
         ? Map.of()
         : Map.of(SYSTEM_ID, systemId, TIMELINE, (long) timeline);
   }
@@ -88,20 +148,14 @@ final class ServerIdentityGuard {
     if (systemId == null) {
       return; // the head was not read yet
     }
+    if (awaitsAcceptance(server)) {
+      throw new UnfitServerException(
+          UnfitServerException.Reason.REPLACED, otherSystem(server) + acceptCommand(server));
+    }
     if (!isExpected(server.systemId())) {
       throw new UnfitServerException(
           UnfitServerException.Reason.OTHER_SYSTEM,
-          "the registry "
-              + registry
-              + " was last written on the system "
-              + systemId
-              + ", and this is the system "
-              + server.systemId()
-              + ": another server, or a copy. If it was moved here on purpose, and no master uses the"
-              + " other any more, give "
-              + acceptOption
-              + "="
-              + server.systemId());
+          otherSystem(server) + "give " + acceptOption + "=" + server.systemId());
     }
     if (isReplaced(server)) {
       throw new UnfitServerException(
@@ -122,6 +176,31 @@ final class ServerIdentityGuard {
               + server.systemId());
     }
     notice(server);
+  }
+
+  private boolean awaitsAcceptance(ServerState server) {
+    return successions.isPresent() && systemId != null && !isExpected(server.systemId());
+  }
+
+  private String otherSystem(ServerState server) {
+    return "the registry "
+        + registry
+        + " was last written on the system "
+        + systemId
+        + ", and this is the system "
+        + server.systemId()
+        + ": another server, or a copy. If it was moved here on purpose, and no master uses the"
+        + " other any more, ";
+  }
+
+  private String acceptCommand(ServerState server) {
+    return "run 'registrar accept-system "
+        + systemId
+        + " "
+        + server.systemId()
+        + " --registry=jdbc --registry_name="
+        + registry
+        + "' once, with this database's --jdbc_url, --jdbc_user and --jdbc_password_file";
   }
 
   /**
@@ -149,9 +228,11 @@ final class ServerIdentityGuard {
     return systemId != null;
   }
 
-  /** Whether a later timeline of this server has been seen. */
+  /**
+   * Whether a later timeline of this server has been seen, or the registry is on another system.
+   */
   synchronized boolean isReplaced(ServerState server) {
-    return server.timeline() != 0 && server.timeline() < timeline;
+    return awaitsAcceptance(server) || (server.timeline() != 0 && server.timeline() < timeline);
   }
 
   /** Whether this is certainly the server that the registry was on last, or its successor. */

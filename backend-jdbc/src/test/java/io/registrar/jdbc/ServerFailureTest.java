@@ -86,9 +86,11 @@ class ServerFailureTest {
         JdbcSettings.of(
             TestDatabase.on(server).settings(Map.of()), address -> address, Optional.empty());
     ServerIdentityGuard system =
-        new ServerIdentityGuard("registry", Optional.empty(), OptionSpelling.FLAGS);
+        new ServerIdentityGuard(
+            "registry", Optional.empty(), OptionSpelling.FLAGS, Optional.empty());
     try (Watchdog watchdog = new Watchdog("test")) {
-      HostConnector hostConnector = new HostConnector(RegistryName.DEFAULT, settings, watchdog);
+      HostConnector hostConnector =
+          new HostConnector(RegistryName.DEFAULT, settings, watchdog, system);
       Primary primary = new Primary(settings, hostConnector, system);
       PrimaryDataSource source = new PrimaryDataSource(primary, TestDatabase.TIMEOUT, () -> true);
       server.stop();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Which server the registry may be on, by system identifier and timeline; 0 is "not said". */
 class ServerIdentityGuardTest {
   private final ServerIdentityGuard guard =
-      new ServerIdentityGuard("registry", Optional.empty(), OptionSpelling.FLAGS);
+      new ServerIdentityGuard("registry", Optional.empty(), OptionSpelling.FLAGS, Optional.empty());
 
   @Test
   void aHigherTimelineIsAPromotionAndALowerOneOldHistory() throws Exception {
@@ -61,7 +61,8 @@ class ServerIdentityGuardTest {
   @Test
   void anAcceptedSystemBeginsAnew() throws Exception {
     ServerIdentityGuard accepting =
-        new ServerIdentityGuard("registry", Optional.of(7L), OptionSpelling.FLAGS);
+        new ServerIdentityGuard(
+            "registry", Optional.of(7L), OptionSpelling.FLAGS, Optional.empty());
     accepting.expect(head(7, 4), server(7, 2));
     accepting.recall(Map.of("system_id", 7L, "timeline", 4L));
     accepting.require(server(7, 2));
@@ -77,7 +78,8 @@ class ServerIdentityGuardTest {
     guard.require(server(0, 3));
     assertRefused(guard, server(0, 2), Reason.REPLACED);
     ServerIdentityGuard silent =
-        new ServerIdentityGuard("registry", Optional.empty(), OptionSpelling.FLAGS);
+        new ServerIdentityGuard(
+            "registry", Optional.empty(), OptionSpelling.FLAGS, Optional.empty());
     silent.expect(head(0, 0), server(0, 0));
     assertThat(silent.toRemember()).isEmpty();
     assertThat(silent.isKnown(server(0, 0))).isTrue();
@@ -90,7 +92,8 @@ class ServerIdentityGuardTest {
     assertThat(guard.prefers(server(7, 2), server(7, 2))).as("the order counts").isFalse();
     assertThat(guard.prefers(server(8, 9), server(7, 2))).as("the order counts").isFalse();
     ServerIdentityGuard accepting =
-        new ServerIdentityGuard("registry", Optional.of(8L), OptionSpelling.FLAGS);
+        new ServerIdentityGuard(
+            "registry", Optional.of(8L), OptionSpelling.FLAGS, Optional.empty());
     assertThat(accepting.prefers(server(8, 1), server(7, 2))).isTrue();
     guard.expect(head(7, 2), server(7, 2));
     assertThat(guard.prefers(server(7, 2), server(8, 9))).isTrue();

@@ -20,6 +20,7 @@ import io.registrar.cli.repair.PutVerb;
 import io.registrar.cli.repair.SetAsideVerb;
 import io.registrar.cli.repair.TakeBackVerb;
 import io.registrar.cli.snapshot.AcceptLossVerb;
+import io.registrar.cli.snapshot.AcceptSystemVerb;
 import io.registrar.cli.snapshot.SnapshotVerb;
 import io.registrar.cli.tck.CompatibilityVerb;
 import io.registrar.cli.tck.TckVerb;
@@ -91,6 +92,7 @@ final class RegistrarCommand implements Callable<Integer> {
             new VerifyVerb(catalog).spec(),
             new MigrateVerb(catalog).spec(),
             new AcceptLossVerb(catalog).spec(),
+            new AcceptSystemVerb(catalog).spec(),
             new PutVerb(),
             new DeleteVerb(),
             new SetAsideVerb(),

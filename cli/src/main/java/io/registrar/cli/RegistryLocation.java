@@ -27,7 +27,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,7 @@ public final class RegistryLocation {
 
   private final StorageFlags storage;
   private final CommandSpec verb;
+  private final Map<String, String> overrides = new TreeMap<>();
 
   @Option(
       names = "--work_dir",
@@ -117,6 +120,11 @@ public final class RegistryLocation {
     }
     directories.addAll(LocationFlags.paths(storage.provider(), storage.options()).values());
     return FileOwnership.preserve(directories);
+  }
+
+  /** Sets an option with which the storage will be opened, whatever was given for it. */
+  public void override(String option, String value) {
+    overrides.put(option, value);
   }
 
   /** Whether a storage was given. */
@@ -198,7 +206,9 @@ public final class RegistryLocation {
   }
 
   private StorageSettings settings(StorageProvider provider, Path directory) {
-    return StorageSettings.read(provider, name(), directory.toAbsolutePath(), storage.options());
+    Map<String, String> options = new TreeMap<>(storage.options());
+    options.putAll(overrides);
+    return StorageSettings.read(provider, name(), directory.toAbsolutePath(), options);
   }
 
   private RegistryName name() {

@@ -26,6 +26,7 @@ import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -65,6 +66,7 @@ final class ElectorLoop {
   private boolean standsBy;
   private boolean warmedUp;
   private boolean reopens;
+  private Map<String, Long> remembered = Map.of();
 
   ElectorLoop(
       StorageSource source, ElectorSettings options, LeaderListener listener, ElectorState state) {
@@ -214,7 +216,9 @@ final class ElectorLoop {
       }
       warning.warn("this master does not lead, and stands by", why.explanation());
       if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
+        Optional<OpenStorage> last = state.storage();
         state.closeStorage();
+        remembered = last.map(OpenStorage::forReopening).orElse(remembered);
         reopens = true;
       }
       // Follow the storage before pausing, so that listeners see the next leader's changes at once.
@@ -259,7 +263,7 @@ final class ElectorLoop {
     RegistrarOptions now = state.placement().options();
     OpenStorage opened;
     try (var call = state.calls.enter(Place.STORAGE, now.fetchTimeout())) {
-      opened = stepDownSignal.interruptibly(() -> OpenStorage.open(source, now));
+      opened = stepDownSignal.interruptibly(() -> OpenStorage.open(source, now, remembered));
     }
     if (state.standing().has(Trouble.Kind.LAST_ATTEMPT_FAILED)) {
       LOG.info("the storage is open");

@@ -4,6 +4,7 @@ import io.registrar.Progress;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.Witness;
+import io.registrar.internal.ReplaceableServer;
 import io.registrar.internal.witness.LastSeen;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.WitnessFile;
@@ -12,6 +13,8 @@ import io.registrar.spi.Election;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,8 +34,11 @@ record OpenStorage(Storage storage, RegistrarOptions options, Optional<Election>
    * Checks the witness and opens the storage, so that wrong flags create nothing and a rolled-back
    * engine is refused before the election. A registry that may have moved here is validated later,
    * by its header.
+   *
+   * @param remembered the {@link #forReopening} of the storage that this one replaces, or empty
    */
-  static OpenStorage open(StorageSource source, RegistrarOptions options)
+  static OpenStorage open(
+      StorageSource source, RegistrarOptions options, Map<String, Long> remembered)
       throws StorageException, UnfitRegistryException {
     Optional<WitnessFile> witness = options.witness().map(WitnessFile::new);
     Optional<String> other = witness.isPresent() ? witness.get().otherBackend() : Optional.empty();
@@ -47,19 +53,26 @@ record OpenStorage(Storage storage, RegistrarOptions options, Optional<Election>
         witness.isEmpty() || mayHaveMoved ? Optional.empty() : witness.get().lastInThisBackend();
     Storage storage =
         source instanceof NamedStorage named ? named.open(options.fetchTimeout()) : source.open();
-    return of(storage, options, seen);
+    return of(storage, options, seen, remembered);
   }
 
   /** Opens the target of a move, which the witness cannot know yet. */
   static OpenStorage openTarget(StorageSource source, RegistrarOptions options)
       throws StorageException {
     source.checkTarget();
-    return of(source.open(), options, Optional.empty());
+    return of(source.open(), options, Optional.empty(), Map.of());
   }
 
-  private static OpenStorage of(Storage storage, RegistrarOptions options, Optional<LastSeen> seen)
+  private static OpenStorage of(
+      Storage storage,
+      RegistrarOptions options,
+      Optional<LastSeen> seen,
+      Map<String, Long> remembered)
       throws StorageException {
     try {
+      if (!remembered.isEmpty()) {
+        storage.recall(remembered);
+      }
       seen.ifPresent(last -> storage.recall(last.remembered()));
       boolean elects = storage.capabilities().contains(Capability.ELECTION);
       return new OpenStorage(
@@ -68,6 +81,15 @@ record OpenStorage(Storage storage, RegistrarOptions options, Optional<Election>
       storage.close();
       throw e;
     }
+  }
+
+  /** What the next storage must know of this one, even where there is no witness or it lags. */
+  Map<String, Long> forReopening() {
+    Map<String, Long> remembered = new HashMap<>(storage.toRemember());
+    if (!remembered.isEmpty()) {
+      remembered.put(ReplaceableServer.STILL_RUNNING, 1L);
+    }
+    return Map.copyOf(remembered);
   }
 
   /** Prepares a move into this storage. */

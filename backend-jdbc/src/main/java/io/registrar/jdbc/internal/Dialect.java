@@ -103,6 +103,11 @@ public interface Dialect {
 
   SqlRecords records(RegistryName registry);
 
+  /** Empty where the system identifier is stored with the tables, and so moves with them. */
+  default Optional<Successions> successions(RegistryName registry) {
+    return Optional.empty();
+  }
+
   /** Empty where the server frees the head from a suspended holder by itself (rule 3.4). */
   default Optional<HeadLockMonitor> headLockMonitor(Connections pool, Watchdog watchdog) {
     return Optional.empty();

@@ -62,6 +62,7 @@ public final class SqlFailures {
       return switch (unfit.reason()) {
         case NOT_PRIMARY -> new UnavailableException(refused, new TurnedAway(e));
         case REPLACED -> of("opening", against, within, e);
+        case UNACCEPTED -> new IncompatibleException(refused, new TurnedAway(e));
         case SETTINGS, OTHER_SYSTEM -> new IncompatibleException(refused, e);
       };
     }

@@ -48,8 +48,10 @@ public final class UnfitServerException extends SQLException {
   public enum Reason {
     /** It cannot be written to now; during a failover that may change. */
     NOT_PRIMARY,
-    /** It was replaced by one of its standbys, which does not answer now. */
+    /** It was replaced, or is not the system that this storage has used and is not accepted. */
     REPLACED,
+    /** It holds a copy from another system, which the operator may yet accept. */
+    UNACCEPTED,
     /** Its settings would break the contract. */
     SETTINGS,
     /** It is not the server that the registry is on. */

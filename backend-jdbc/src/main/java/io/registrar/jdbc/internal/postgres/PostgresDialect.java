@@ -6,6 +6,7 @@ import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.SqlRecords;
+import io.registrar.jdbc.internal.Successions;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.IncompatibleException;
@@ -171,6 +172,11 @@ public final class PostgresDialect implements Dialect {
   @Override
   public String sql(Sql which) {
     return PostgresSql.of(which);
+  }
+
+  @Override
+  public Optional<Successions> successions(RegistryName registry) {
+    return Optional.of(new PostgresSuccessions(registry));
   }
 
   @Override

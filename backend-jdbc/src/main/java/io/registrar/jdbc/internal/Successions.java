@@ -1,0 +1,25 @@
+package io.registrar.jdbc.internal;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * The operator's decisions that one system succeeds another for a registry. They are kept beside
+ * the registry, so a copy has them too: one counts only on the system that it names as the next.
+ */
+public interface Successions {
+  /** The successor of a system, as this database has recorded it. It need not have our tables. */
+  Optional<Successor> of(long old, Connection connection) throws SQLException;
+
+  /** Records a successor and names it in the head, atomically, if the head names the old system. */
+  boolean record(long old, Successor next, Connection connection) throws SQLException;
+
+  /**
+   * An accepted server.
+   *
+   * @param systemId its system
+   * @param timeline its timeline when it was accepted
+   */
+  record Successor(long systemId, int timeline) {}
+}

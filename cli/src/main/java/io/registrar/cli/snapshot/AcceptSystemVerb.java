@@ -1,0 +1,94 @@
+package io.registrar.cli.snapshot;
+
+import io.registrar.cli.CannotRunException;
+import io.registrar.cli.ExitStatus;
+import io.registrar.cli.HelpFlag;
+import io.registrar.cli.RegistryLocation;
+import io.registrar.internal.ReplaceableServer;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageCatalog;
+import io.registrar.spi.StorageException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** [Internal] {@code registrar accept-system}: lets running masters use a new PostgreSQL server. */
+@Command(
+    name = "accept-system",
+    customSynopsis =
+        "registrar accept-system OLD NEW (--from=FLAGS_FILE | --registry=jdbc OPTION...)",
+    sortOptions = false,
+    description = {
+      "Lets all masters go on after PostgreSQL was upgraded or replaced.",
+      "Stop the old server for good, and run it once. The masters need no restart."
+    })
+public final class AcceptSystemVerb implements Callable<Integer> {
+  private final CommandSpec spec;
+  private final StorageCatalog catalog;
+  private final RegistryLocation given;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "OLD",
+      description = "The old server's system identifier, as a waiting master prints it.")
+  private long old;
+
+  @Parameters(index = "1", paramLabel = "NEW", description = "The new server's.")
+  private long next;
+
+  @Option(
+      names = "--from",
+      paramLabel = "FLAGS_FILE",
+      description = "A master's flags file, in place of the storage's flags.")
+  private @Nullable Path from;
+
+  @Mixin private final HelpFlag help = new HelpFlag();
+
+  public AcceptSystemVerb(StorageCatalog catalog) {
+    this.catalog = catalog;
+    spec = CommandSpec.forAnnotatedObject(this);
+    given = RegistryLocation.takenBy(spec, catalog);
+  }
+
+  /** The picocli model of this verb. */
+  public CommandSpec spec() {
+    return spec;
+  }
+
+  @Override
+  public Integer call() throws CannotRunException {
+    int options = spec.commandLine().getParseResult().matchedOptions().size();
+    if (from == null ? !given.isGiven() : options > 1) {
+      throw new ParameterException(
+          spec.commandLine(), "give either --from alone, or --registry=jdbc with its options");
+    }
+    RegistryLocation place = from == null ? given : RegistryLocation.of(from, catalog);
+    if (!place.place().backend().equals("jdbc")) {
+      throw new CannotRunException("only --registry=jdbc has a server to accept", null);
+    }
+    place.override("jdbc_accept_system", Long.toString(next));
+    try (Storage storage = place.open()) {
+      boolean changed =
+          ((ReplaceableServer) storage).acceptSystem(old, next, RegistryLocation.TIMEOUT);
+      spec.commandLine()
+          .getOut()
+          .println(
+              changed
+                  ? "the system " + next + " is accepted; running masters go on by themselves"
+                  : "nothing was changed: the system " + next + " was accepted before");
+      return ExitStatus.OK.status();
+    } catch (IncompatibleException e) {
+      throw new CannotRunException("nothing was accepted: " + e.getMessage(), e);
+    } catch (StorageException e) {
+      throw new CannotRunException(
+          "the system may not have been accepted; run this again: " + e.getMessage(), e);
+    }
+  }
+}
