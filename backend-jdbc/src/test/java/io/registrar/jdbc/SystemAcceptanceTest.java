@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -208,6 +209,28 @@ class SystemAcceptanceTest {
     assertThat(ids(next)).contains("before", "after");
     assertThat(ids(old)).doesNotContain("after");
     assertThat(ids(other)).doesNotContain("after");
+  }
+
+  @Test
+  void theWitnessOfAnElectorThatReopensRefusesAnAcceptedServerThatLacksCommits(@TempDir Path work)
+      throws Exception {
+    at(old).sql("truncate registrar_head, registrar_record, registrar_epoch");
+    AtomicReference<PostgresServer> reached = new AtomicReference<>(old);
+    AtomicReference<Storage> opened = new AtomicReference<>();
+    StorageSource source =
+        () -> {
+          opened.set(at(reached.get()).open(Map.of("jdbc_lease", "3secs")));
+          return opened.get();
+        };
+    try (LeaderElector elector = LeaderElector.on("jdbc", work, source).start()) {
+      admit(elector, "copied");
+      copy(old, next);
+      admit(elector, "not-copied");
+      accept(old, next, next);
+      reached.set(next);
+      opened.get().close();
+      assertThat(elector.ended().get(1, TimeUnit.MINUTES).explanation()).contains("accept-loss");
+    }
   }
 
   private static void admit(LeaderElector elector, String id) throws Exception {
