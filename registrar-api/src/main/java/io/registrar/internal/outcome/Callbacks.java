@@ -18,8 +18,10 @@ public final class Callbacks {
   /** Each future's completion is one call. */
   public final CallSlot slot;
 
+  /** A single-thread executor has a finalizer, and would keep a closed master's records alive. */
   private final ExecutorService executor =
-      Executors.newSingleThreadExecutor(task -> new Runner(task, THREAD));
+      Executors.newFixedThreadPool(1, task -> new Runner(task, THREAD));
+
   private final AwaitedOutcomes awaited;
 
   private final class Runner extends Thread {

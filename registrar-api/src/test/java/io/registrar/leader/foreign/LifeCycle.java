@@ -55,13 +55,21 @@ final class LifeCycle implements AutoCloseable {
     }
     trap.enter(Phase.TERM);
     var done = trapped.work(elector.awaitLead(LONG));
-    if (springsBefore(() -> done.isDone() && !has(elector, "expires"))) {
+    BooleanSupplier expired =
+        () -> {
+          sound.handOver(); // it removes nothing, and leads if load has cost the other its term
+          return done.isDone() && !has(elector, "expires");
+        };
+    if (springsBefore(expired)) {
       return true;
     }
     trap.enter(Phase.END_OF_TERM);
-    elector.handOver();
-    if (springsBefore(() -> sound.registrar().isPresent() && elector.health().isInOrder())
-        || takeOver()) {
+    BooleanSupplier handedOver =
+        () -> {
+          elector.handOver(); // again, if the sound one has missed its ten seconds
+          return sound.registrar().isPresent() && elector.health().isInOrder();
+        };
+    if (springsBefore(handedOver) || takeOver()) {
       return true;
     }
     trap.enter(Phase.CLOSING);
@@ -99,7 +107,7 @@ final class LifeCycle implements AutoCloseable {
   }
 
   private boolean springsBefore(BooleanSupplier done) {
-    until("the next phase", () -> trap.sprung.isDone() || done.getAsBoolean());
+    until("the phase after " + trap.phase(), () -> trap.sprung.isDone() || done.getAsBoolean());
     return trap.sprung.isDone();
   }
 

@@ -79,6 +79,10 @@ final class Trap {
     return set.filter(it -> it.behaviour == Behaviour.RETURNS_LATE).isEmpty();
   }
 
+  Phase phase() {
+    return phase;
+  }
+
   void enter(Phase next) {
     phase = next;
   }
