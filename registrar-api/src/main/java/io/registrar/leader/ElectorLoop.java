@@ -1,7 +1,6 @@
 package io.registrar.leader;
 
 import io.registrar.Progress;
-import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
@@ -17,7 +16,6 @@ import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
-import io.registrar.internal.witness.UnwritableWitnessException;
 import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.record.Records;
 import io.registrar.spi.Capability;
@@ -237,7 +235,7 @@ final class ElectorLoop {
     try {
       storage = openStorage();
     } catch (UnfitRegistryException e) {
-      return refused(e);
+      return Takeover.refused(e, state, options);
     } catch (StorageException | IllegalArgumentException e) {
       return TermEnd.notOpened(e);
     }
@@ -246,7 +244,7 @@ final class ElectorLoop {
       lease = awaitLease(storage);
       return takeOver(storage, lease);
     } catch (UnfitRegistryException e) {
-      return refused(e);
+      return Takeover.refused(e, state, options);
     } catch (StorageException e) {
       return TermEnd.notElected(e);
     } finally {
@@ -373,23 +371,6 @@ final class ElectorLoop {
   private void follow(PendingMove move, Records records) {
     source = move.switchOver(state);
     justMoved = Optional.of(records);
-  }
-
-  /** Decides how an attempt ends when the registry is unfit or the witness cannot be written. */
-  private TermEnd refused(UnfitRegistryException why) {
-    RecoveryException e = TopPackage.access().notRecovered(why);
-    Standing now = state.standing();
-    if (options.awaitsRepair() && now.unreadable().isPresent() && why.unreadable().isPresent()) {
-      return TermEnd.awaitingRepair(e);
-    }
-    if (why.getCause() instanceof UnwritableWitnessException && elects() && now.witnessWorked()) {
-      return new TermEnd(
-          LeaderEnd.Reason.CANNOT_LEAD,
-          String.valueOf(e.getMessage()),
-          TermEnd.Remedy.TRY_AGAIN,
-          Optional.of(e));
-    }
-    return TermEnd.notRecovered(e);
   }
 
   private boolean elects() {

@@ -1,12 +1,15 @@
 package io.registrar.leader;
 
+import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.UnwritableWitnessException;
 import io.registrar.record.Records;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -62,5 +65,24 @@ final class Takeover {
       state.copy().refused(e);
       throw e;
     }
+  }
+
+  /** Decides how an attempt ends when the registry is unfit or the witness cannot be written. */
+  static TermEnd refused(UnfitRegistryException why, ElectorState state, ElectorSettings options) {
+    RecoveryException e = TopPackage.access().notRecovered(why);
+    Standing now = state.standing();
+    if (options.awaitsRepair() && now.unreadable().isPresent() && why.unreadable().isPresent()) {
+      return TermEnd.awaitingRepair(e);
+    }
+    if (why.getCause() instanceof UnwritableWitnessException
+        && state.election().isPresent()
+        && now.witnessWorked()) {
+      return new TermEnd(
+          LeaderEnd.Reason.CANNOT_LEAD,
+          String.valueOf(e.getMessage()),
+          TermEnd.Remedy.TRY_AGAIN,
+          Optional.of(e));
+    }
+    return TermEnd.notRecovered(e);
   }
 }

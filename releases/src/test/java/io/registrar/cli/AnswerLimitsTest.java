@@ -42,7 +42,7 @@ class AnswerLimitsTest {
           Map.entry("get", List.of("job j1")),
           Map.entry("put", List.of("job j1 WORK/value")),
           Map.entry("delete", List.of("job j1")),
-          Map.entry("set-aside", List.of("job j1")),
+          Map.entry("set-aside", List.of("job j1", "job --unreadable --dry_run")),
           Map.entry("take-back", List.of("job j1")),
           Map.entry("watch", List.of("--times=1")),
           Map.entry("logging", List.of("", "debug")),

@@ -38,6 +38,8 @@ final class MasterLimits {
       case "GET /status" ->
           sum(COPY, findLeader, limit(ADMIN + "state.StorageInfo", "HEAD_TIMEOUT"));
       case "GET /snapshot" -> limit(ADMIN + "route.SnapshotResource", "READ_WITHIN");
+      case "GET /record/unreadable" ->
+          sum(findLeader, limit(ADMIN + "repair.LeaderlessRepair", "READ_WITHIN"));
       case "POST /leader/transfer" -> sum(findLeader, SUCCESSOR);
       case "POST /upgrade" -> sum(commit, seconds(target, "UpgradeResource", "SECONDS"));
       case "PUT /members/ID",
