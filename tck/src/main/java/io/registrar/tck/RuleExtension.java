@@ -80,7 +80,7 @@ final class RuleExtension implements BeforeAllCallback, AfterAllCallback, Invoca
       throw e;
     } catch (MachineTooBusy e) {
       record.add(rule, test, Verdict.NOT_RUN, e, System.nanoTime() - began);
-      throw e;
+      throw NotRun.outcome(e, context);
     } catch (Throwable e) {
       Optional<String> excuse = load.excuse(e);
       if (excuse.isPresent()) {
@@ -88,7 +88,7 @@ final class RuleExtension implements BeforeAllCallback, AfterAllCallback, Invoca
             new MachineTooBusy(excuse.get() + ", which may explain " + e + "; repeat the test");
         busy.addSuppressed(e);
         record.add(rule, test, Verdict.NOT_RUN, busy, System.nanoTime() - began);
-        throw busy;
+        throw NotRun.outcome(busy, context);
       }
       Throwable why =
           e instanceof TestAbortedException

@@ -25,13 +25,17 @@ interface SharedRules extends RuleGroup {
   default void rule_3_2_aHolderThatWakesAfterATakeoverIsFenced() throws Exception {
     underTest().requires(Capability.SHARED, "one process alone has the registry");
     Storage storage = underTest().open();
-    for (int round = 0; round < 3; round++) {
+    StoppedHolders stopped =
+        new StoppedHolders(RegistryUnderTest.timeout(), () -> RegistryUnderTest.lead(storage));
+    for (int round = 0; round < 3 || stopped.needAnother(); round++) {
       try (ChildJvm holder = underTest().child()) {
         int from = Markers.in(RegistryUnderTest.read(storage)).size() + 1;
         startStreaming(holder, from);
         holder.stop();
-        // Not blocked by the stopped process (3.4), whatever it was doing.
-        StorageSession later = RegistryUnderTest.lead(storage);
+        StorageSession later = stopped.takeOver(holder::resume).orElse(null);
+        if (later == null) {
+          continue;
+        }
         RegistryContents fence = RegistryUnderTest.read(storage);
         holder.resume();
         String end = holder.readLine();
@@ -51,6 +55,7 @@ interface SharedRules extends RuleGroup {
             later, new Markers(TargetProcess.SHARED_RECORDS).batch(Markers.in(fence).size() + 1));
       }
     }
+    stopped.mustNotHaveBlocked();
   }
 
   @Rule(

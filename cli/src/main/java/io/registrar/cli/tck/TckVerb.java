@@ -118,6 +118,13 @@ public final class TckVerb implements Callable<Integer> {
       description = "Multiplies all deadlines, for example by 3 on a slow machine.")
   private @Nullable Double timeFactor;
 
+  @Option(
+      names = "--fail_if_not_run",
+      description =
+          "Lists a test that a busy machine left without a verdict as failed, not as skipped."
+              + " The status is 4 either way.")
+  private boolean failIfNotRun;
+
   @Mixin private final HelpFlag help = new HelpFlag();
 
   public TckVerb(StorageFlags storage) {
@@ -212,6 +219,9 @@ public final class TckVerb implements Callable<Integer> {
   private void setProperties(Path directory) {
     System.setProperty("registrar.tck.report", directory.toString());
     System.setProperty("registrar.tck.profile", Boolean.toString(profile));
+    if (failIfNotRun) {
+      System.setProperty("registrar.tck.failIfNotRun", "true");
+    }
     set("registrar.tck.historyCalls", historyCalls);
     set("registrar.tck.seed", seed);
     set("registrar.tck.timeFactor", timeFactor);

@@ -35,7 +35,8 @@ class TckVerbTest {
 
   @Test
   void aRunOfSomeTestsProvesNothing() throws Exception {
-    String said = tck(ExitStatus.NOT_KEPT, "--registry=in_memory", "--only=2.5");
+    String said =
+        tck(ExitStatus.NOT_KEPT, "--registry=in_memory", "--only=2.5", "--fail-if-not-run");
     assertThat(said).contains("Proves nothing: ", " tests were not run.");
     TckReport report = TckReport.read(directory.resolve("report/report.json"));
     assertThat(report.verdict("2.5")).contains(Verdict.KEPT);

@@ -55,8 +55,7 @@ public final class ObservedFeed {
   public boolean step(Duration timeout) {
     long invoked = System.nanoTime();
     try {
-      ChangeEvent event =
-          ObservedRegistry.timed("a feed's next", timeout, () -> open().next(timeout));
+      ChangeEvent event = registry.timed("a feed's next", timeout, () -> open().next(timeout));
       lastAnswer = event.getClass().getSimpleName();
       if (event instanceof ChangeEvent.StartFromSnapshot) {
         gaveUp = true;

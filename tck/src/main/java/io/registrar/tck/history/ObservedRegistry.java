@@ -12,6 +12,8 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.CallTime;
+import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +42,7 @@ public final class ObservedRegistry {
   private final Map<Integer, Batch> batches = new ConcurrentHashMap<>();
   private final AtomicInteger operations = new AtomicInteger();
   private final Set<Storage> closed = ConcurrentHashMap.newKeySet();
+  private final Map<String, Duration> longest = new ConcurrentHashMap<>();
   private volatile boolean floored;
 
   /** [Internal] A call that reaches the engine. */
@@ -100,7 +103,7 @@ public final class ObservedRegistry {
   /** Closes a storage; its calls may say so from now on. */
   public void close(Storage storage) {
     closed.add(storage);
-    long began = System.nanoTime();
+    MachineLoad began = MachineLoad.watch();
     storage.close();
     mustBeInTime("6.1", "close", Duration.ofSeconds(10), began);
   }
@@ -143,14 +146,18 @@ public final class ObservedRegistry {
   }
 
   /** Makes a call, and fails if it ends long after its timeout, in whatever way. */
-  public static <T> T timed(String what, Duration timeout, Attempt<T> call)
-      throws StorageException {
-    long began = System.nanoTime();
+  public <T> T timed(String what, Duration timeout, Attempt<T> call) throws StorageException {
+    MachineLoad began = MachineLoad.watch();
     try {
       return call.make();
     } finally {
       mustBeInTime("5.4", what, timeout, began);
     }
+  }
+
+  /** The longest time that a timed call of this name has taken; empty if there was none. */
+  public Optional<Duration> longest(String what) {
+    return Optional.ofNullable(longest.get(what));
   }
 
   /** Fails unless the storage was unavailable, or says truly that it is closed. */
@@ -203,14 +210,17 @@ public final class ObservedRegistry {
     return System.identityHashCode(Thread.currentThread());
   }
 
-  private static State drain(Snapshot snapshot, Duration timeout) throws StorageException {
+  private State drain(Snapshot snapshot, Duration timeout) throws StorageException {
     return State.of(snapshot, () -> timed("a snapshot's next", timeout, snapshot::next));
   }
 
-  static void mustBeInTime(String rule, String what, Duration timeout, long began) {
-    Duration took = Duration.ofNanos(System.nanoTime() - began);
-    if (took.compareTo(timeout.plus(GRACE)) > 0) {
-      throw late(rule, what + " took " + took + " with a limit of " + timeout);
+  void mustBeInTime(String rule, String what, Duration timeout, MachineLoad began) {
+    CallTime time = began.timeOf(what, timeout);
+    longest.merge(what, time.took(), (one, other) -> one.compareTo(other) > 0 ? one : other);
+    if (time.took().compareTo(timeout.plus(GRACE)) > 0) {
+      AssertionError late = broken(rule, time.toString());
+      late.initCause(new TooLate(time));
+      throw late;
     }
   }
 }

@@ -8,6 +8,7 @@ import io.registrar.spi.Floor;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.tck.fault.internal.MachineLoad;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ public final class ObservedSession {
     Call.Outcome outcome = Call.Outcome.COMMITTED;
     long version = 0;
     try {
-      version = ObservedRegistry.timed("commit", timeout, () -> session.commit(batch, timeout));
+      version = registry.timed("commit", timeout, () -> session.commit(batch, timeout));
       mustNotHaveEnded("commit", "returned");
       if (version <= floor.version()) {
         throw ObservedRegistry.broken("2.3", "version " + version + " does not exceed " + floor);
@@ -83,7 +84,7 @@ public final class ObservedSession {
     long invoked = System.nanoTime();
     boolean fenced = false;
     try {
-      ObservedRegistry.timed(
+      registry.timed(
           "confirm",
           timeout,
           () -> {
@@ -106,9 +107,9 @@ public final class ObservedSession {
   /** Closes it; later calls are not made. */
   public synchronized void close() {
     closed = true;
-    long began = System.nanoTime();
+    MachineLoad began = MachineLoad.watch();
     session.close();
-    ObservedRegistry.mustBeInTime("6.1", "a session's close", Duration.ofSeconds(10), began);
+    registry.mustBeInTime("6.1", "a session's close", Duration.ofSeconds(10), began);
   }
 
   /** Whether it is closed, or has been told that it is over. */

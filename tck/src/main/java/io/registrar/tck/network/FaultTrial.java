@@ -33,8 +33,16 @@ final class FaultTrial {
     EXCUSED
   }
 
-  /** A result, and how many exchanges the call made. */
-  record Passed(Result result, int exchanges) {}
+  /**
+   * A result, and how many exchanges the call made.
+   *
+   * @param why what happened in a trial that the machine has spoiled
+   */
+  record Passed(Result result, int exchanges, String why) {
+    Passed(Result result, int exchanges) {
+      this(result, exchanges, "it did not reach its exchange");
+    }
+  }
 
   private final Combination combination;
   private final Stage stage;
@@ -137,7 +145,9 @@ final class FaultTrial {
     boolean starved = !asPlanned && load.starvation().isPresent();
     start(script::verify).mustEnd("a call after the fault");
     Result result = injected && proxy.hasDoneItsPart() ? Result.INJECTED : Result.MISSED;
-    return new Passed(starved ? Result.STARVED : result, exchanges);
+    return starved && injected
+        ? new Passed(Result.STARVED, exchanges, "what was to happen meanwhile did not end in time")
+        : new Passed(starved ? Result.STARVED : result, exchanges);
   }
 
   private Part beginAroundARestart(SharedRestart shared) throws Exception {

@@ -62,7 +62,7 @@ final class ObservedElection {
   }
 
   void resign(Term term) throws StorageException {
-    ObservedRegistry.timed(
+    registry.timed(
         "resign",
         Duration.ofSeconds(5),
         () -> {
@@ -83,8 +83,8 @@ final class ObservedElection {
   Optional<Term> campaign(Storage storage, Candidate candidate, Duration timeout) {
     try {
       Optional<Term> won =
-          ObservedRegistry.timed(
-                  "campaign", timeout, () -> storage.election().campaign(candidate, timeout))
+          registry
+              .timed("campaign", timeout, () -> storage.election().campaign(candidate, timeout))
               .map(leadership -> new Term(candidate, leadership));
       won.ifPresent(this::mustLeadAlone);
       return won;

@@ -72,8 +72,7 @@ final class Stage implements AutoCloseable {
     StorageSettings settings =
         StorageSettings.read(provider, way.registry(), way.workDirectory(), way.options());
     try {
-      far.set(
-          ObservedRegistry.timed("open", timeout, () -> kept(provider.open(settings, timeout))));
+      far.set(registry.timed("open", timeout, () -> kept(provider.open(settings, timeout))));
     } catch (UnavailableException allowed) {
       return;
     } catch (StorageException e) {

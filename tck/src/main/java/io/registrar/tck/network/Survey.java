@@ -80,13 +80,19 @@ record Survey(Trials trials, Set<StartState> states, Set<Fate> faults, long seed
 
   private int count(Combination withoutFault) {
     // A call that ran out of time before its first exchange would drop out of the product.
+    String why = "";
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Passed passed = trials.attempt(withoutFault);
       if (passed.result() != Result.STARVED && passed.result() != Result.EXCUSED) {
         return passed.exchanges();
       }
+      why = passed.why();
     }
     throw new MachineTooBusy(
-        "the exchanges of " + withoutFault.call() + " could not be counted; repeat the test");
+        "the exchanges of "
+            + withoutFault.call()
+            + " could not be counted: "
+            + why
+            + "; repeat the test");
   }
 }

@@ -57,6 +57,7 @@ final class TrialPlan {
   /** These must be repeated themselves, or load would hide a storage that is late. */
   private final Set<Combination> failedUnderLoad = new HashSet<>();
 
+  private final Map<Combination, String> spoiledBy = new HashMap<>();
   private final Set<Combination> missed = new HashSet<>();
   private final Map<Object, Integer> misses = new HashMap<>();
 
@@ -85,11 +86,11 @@ final class TrialPlan {
         throw new MachineTooBusy(
             String.format(
                 Locale.ROOT,
-                "%,d trials reached their exchange, and %,d of the minimum did not in %d rounds, such as %s; repeat the test",
+                "%,d trials reached their exchange and passed, and %,d could not be judged in %d rounds, such as %s; repeat the test",
                 doneCount(),
                 missing.size(),
                 SPOILED_ROUNDS,
-                missing.get(0)));
+                whatSpoiled(missing)));
       }
       int before = progress();
       round.attempt(missing);
@@ -147,6 +148,11 @@ final class TrialPlan {
   }
 
   synchronized void record(Combination it, Passed passed) {
+    boolean failedBefore = passed.result() == Result.STARVED && failedUnderLoad.contains(it);
+    if (failedBefore) {
+      return; // a spoiled repeat does not clear it
+    }
+    spoiledBy.put(it, passed.why());
     if (passed.result() == Result.EXCUSED) {
       failedUnderLoad.add(it);
       return;
@@ -170,6 +176,13 @@ final class TrialPlan {
             other -> place.equals(callInState(other)) || place.equals(exchangeOf(other)));
       }
     }
+  }
+
+  /** A trial that failed says more than one that was not carried out. */
+  private synchronized String whatSpoiled(List<Combination> missing) {
+    Combination it =
+        missing.stream().filter(failedUnderLoad::contains).findFirst().orElse(missing.get(0));
+    return it + ": " + spoiledBy.getOrDefault(it, "it was not tried");
   }
 
   private synchronized int progress() {

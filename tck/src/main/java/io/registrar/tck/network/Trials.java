@@ -3,8 +3,10 @@ package io.registrar.tck.network;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.history.BatchKind;
+import io.registrar.tck.history.Finding;
 import io.registrar.tck.network.FaultTrial.Passed;
 import io.registrar.tck.network.FaultTrial.Result;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +26,7 @@ final class Trials {
   private final AtomicInteger registries = new AtomicInteger();
   private final AtomicReference<@Nullable AssertionError> failure = new AtomicReference<>();
   private final Map<BatchKind, DoubtSearch> searches = new ConcurrentHashMap<>();
+  private final LateTrials late = new LateTrials(this::timeWithoutFault);
 
   Trials(ProxiedEngine engine, long seed, ExecutorService threads) {
     this.engine = engine;
@@ -38,7 +41,7 @@ final class Trials {
   /** The restart is present if the combination has one. */
   Passed attempt(Combination it, Optional<SharedRestart> restart) {
     MachineLoad load = MachineLoad.watch();
-    IntFunction<Passed> trial = decisive -> play(it, decisive, restart, injector -> {});
+    IntFunction<Passed> trial = decisive -> play(it, decisive, restart, stage -> {});
     Passed passed =
         it.state().followsAnUnknownOutcome()
             ? searchFor(it.state().sizeInDoubt()).run(trial)
@@ -46,7 +49,7 @@ final class Trials {
 
     return passed.result() != Result.UNPREPARED || load.starvation().isEmpty()
         ? passed
-        : new Passed(Result.STARVED, passed.exchanges());
+        : new Passed(Result.STARVED, passed.exchanges(), "its start state did not come about");
   }
 
   boolean haveFailed() {
@@ -68,31 +71,45 @@ final class Trials {
   private int requestsOf(SpiCall commit) {
     AtomicInteger requests = new AtomicInteger();
     Combination it = Combination.withoutFault(commit, StartState.USUAL);
-    play(it, 0, Optional.empty(), injector -> requests.set(injector.requests()));
+    play(it, 0, Optional.empty(), stage -> requests.set(stage.proxy.injector.requests()));
     return requests.get();
   }
 
+  private Optional<Duration> timeWithoutFault(Combination it, String call) {
+    AtomicReference<@Nullable Duration> took = new AtomicReference<>();
+    play(
+        it,
+        0,
+        Optional.empty(),
+        stage -> {
+          stage.registry.close(stage.far()); // the late call may have been this one
+          stage.registry.longest(call).ifPresent(took::set);
+        });
+    return Optional.ofNullable(took.get());
+  }
+
   private Passed play(
-      Combination it,
-      int decisive,
-      Optional<SharedRestart> restart,
-      Consumer<FaultInjector> afterwards) {
+      Combination it, int decisive, Optional<SharedRestart> restart, Consumer<Stage> afterwards) {
     MachineLoad load = MachineLoad.watch();
     try (Stage stage = new Stage(engine, registryFor(it), it, decisive)) {
       Passed passed = new FaultTrial(it, stage, threads, restart).play();
-      afterwards.accept(stage.proxy.injector);
+      afterwards.accept(stage);
+      if (passed.result() == Result.INJECTED) {
+        late.passed(it);
+      }
       return passed;
     } catch (Exception | AssertionError e) {
       Optional<String> excuse = load.excuse(e);
-      if (excuse.isPresent()) {
+      Optional<Finding> hang = excuse.flatMap(any -> late.provenHang(it, e));
+      if (excuse.isPresent() && hang.isEmpty()) {
         LoggerFactory.getLogger(Trials.class)
             .warn(
                 "A trial does not count, because {}: {}",
                 excuse.get(),
                 it.failed(e, seed).getMessage());
-        return new Passed(Result.EXCUSED, 0);
+        return new Passed(Result.EXCUSED, 0, excuse.get() + ", which may explain " + e);
       }
-      failure.compareAndSet(null, it.failed(e, seed));
+      failure.compareAndSet(null, it.failed(hang.isPresent() ? hang.get() : e, seed));
       return new Passed(Result.MISSED, 0);
     }
   }

@@ -115,6 +115,19 @@ class TrialPlanTest {
   }
 
   @Test
+  void aFailureOutlastsSpoiledRepeatsAndIsGivenAsTheReason() {
+    List<Combination> least = plan.missingFromMinimum();
+    least.forEach(it -> plan.record(it, new Passed(Result.INJECTED, 3)));
+    plan.record(least.get(0), new Passed(Result.EXCUSED, 0, "commit took 10 s"));
+    TrialPlan.Round starved =
+        trials -> trials.forEach(it -> plan.record(it, new Passed(Result.STARVED, 0)));
+
+    assertThatThrownBy(() -> plan.reachMinimum(starved))
+        .isInstanceOf(MachineTooBusy.class)
+        .hasMessageContaining("commit took 10 s");
+  }
+
+  @Test
   void theMinimumHasEveryRace() {
     assertThat(plan.missingFromMinimum())
         .containsAll(product().stream().filter(Races::include).toList())

@@ -25,6 +25,7 @@ final class LoadSamples {
 
   private final Deque<Sample> samples = new ArrayDeque<>();
   private long last;
+  private long lostSoFar;
 
   LoadSamples(long now) {
     last = now;
@@ -33,8 +34,14 @@ final class LoadSamples {
   /** The probe has woken, and found this many runnable threads for each processor. */
   synchronized void add(long now, double crowd) {
     samples.add(new Sample(now, lateAt(now), crowd));
+    lostSoFar += lateAt(now);
     last = now;
     samples.removeIf(sample -> now - sample.at() > KEPT_NANOS);
+  }
+
+  /** For how long the probe has stood still since it began, a stall that still lasts included. */
+  synchronized long lostUntil(long now) {
+    return lostSoFar + lateAt(now);
   }
 
   /** How the machine starved its threads between two moments; empty if it did not. */

@@ -4,6 +4,7 @@ import io.registrar.internal.Daemons;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -13,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  * storage: how late it wakes, and on Linux how many threads wait for a processor. The probe runs
  * from the first use until the JVM ends, so that no test sees a thread or a file come or go.
  */
-public final class MachineLoad {
+public final class MachineLoad implements CallWatch {
   private static final LoadSamples SAMPLES = new LoadSamples(System.nanoTime());
 
   static {
@@ -21,6 +22,7 @@ public final class MachineLoad {
   }
 
   private final long began = System.nanoTime();
+  private final long lostBefore = SAMPLES.lostUntil(began);
 
   private MachineLoad() {}
 
@@ -29,7 +31,14 @@ public final class MachineLoad {
     return new MachineLoad();
   }
 
-  /** How the machine has starved its threads since, within the last minute; empty if it has not. */
+  @Override
+  public CallTime timeOf(String call, Duration limit) {
+    long now = System.nanoTime();
+    long lost = Math.max(0, SAMPLES.lostUntil(now) - lostBefore);
+    return new CallTime(call, limit, Duration.ofNanos(now - began), Duration.ofNanos(lost));
+  }
+
+  @Override
   public Optional<String> starvation() {
     return SAMPLES.starvation(began, System.nanoTime());
   }

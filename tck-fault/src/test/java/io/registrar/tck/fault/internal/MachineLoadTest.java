@@ -37,6 +37,16 @@ class MachineLoadTest {
   }
 
   @Test
+  void aStallIsCountedOnceAndNeverForgotten() {
+    now += 3 * SECOND + LoadSamples.PERIOD_NANOS;
+    assertThat(samples.lostUntil(now)).isEqualTo(3 * SECOND);
+
+    samples.add(now, 1);
+    pass(120, 1);
+    assertThat(samples.lostUntil(now)).isEqualTo(3 * SECOND);
+  }
+
+  @Test
   void theCrowdIsOfTheHostsProcessors() {
     assertThat(MachineLoad.crowd("cpu  1 2\ncpu0 1\ncpu1 1\nprocs_running 25\n")).isEqualTo(12.5);
   }

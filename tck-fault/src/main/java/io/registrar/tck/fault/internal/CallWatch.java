@@ -1,0 +1,13 @@
+package io.registrar.tck.fault.internal;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/** [Internal] The clock and the machine's load, from the moment at which a call began. */
+public interface CallWatch {
+  /** The timing of the call, which has just ended. */
+  CallTime timeOf(String call, Duration limit);
+
+  /** How the machine has starved its threads since, within the last minute; empty if it has not. */
+  Optional<String> starvation();
+}
