@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * reason. Immutable.
  */
 public final class Faults {
-  private static final Faults NONE = new Faults(null, 0, null, null, null, null, null, null);
+  private static final Faults NONE = new Faults(null, 0, null, null, null, null, null, null, null);
 
   private final @Nullable Place files;
   private final long diskBytes;
@@ -25,6 +25,7 @@ public final class Faults {
   private final @Nullable ErrorReply errors;
   private final @Nullable Callable<? extends RestartableEngine> restarts;
   private final @Nullable UnsafeTargets unsafe;
+  private final @Nullable Callable<? extends ReplicatedEngine> replicas;
 
   private Faults(
       @Nullable Place files,
@@ -34,7 +35,8 @@ public final class Faults {
       @Nullable Forgetting forgetting,
       @Nullable ErrorReply errors,
       @Nullable Callable<? extends RestartableEngine> restarts,
-      @Nullable UnsafeTargets unsafe) {
+      @Nullable UnsafeTargets unsafe,
+      @Nullable Callable<? extends ReplicatedEngine> replicas) {
     this.files = files;
     this.diskBytes = diskBytes;
     this.foreign = foreign;
@@ -43,6 +45,7 @@ public final class Faults {
     this.errors = errors;
     this.restarts = restarts;
     this.unsafe = unsafe;
+    this.replicas = replicas;
   }
 
   /** No faults: the kit cannot access the engine. */
@@ -55,7 +58,8 @@ public final class Faults {
    * delete and roll back any of them while the storage is closed (rule 7.1).
    */
   public Faults withFiles(Place place) {
-    return new Faults(place, diskBytes, foreign, connection, forgetting, errors, restarts, unsafe);
+    return new Faults(
+        place, diskBytes, foreign, connection, forgetting, errors, restarts, unsafe, replicas);
   }
 
   /**
@@ -65,12 +69,14 @@ public final class Faults {
    * @param bytes a size on which the storage opens and has room for some megabytes of records
    */
   public Faults withFullDisk(long bytes) {
-    return new Faults(files, bytes, foreign, connection, forgetting, errors, restarts, unsafe);
+    return new Faults(
+        files, bytes, foreign, connection, forgetting, errors, restarts, unsafe, replicas);
   }
 
   /** How to put something of another format in the registry's place (rule 7.2). */
   public Faults withForeignFormat(Disguise disguise) {
-    return new Faults(files, diskBytes, disguise, connection, forgetting, errors, restarts, unsafe);
+    return new Faults(
+        files, diskBytes, disguise, connection, forgetting, errors, restarts, unsafe, replicas);
   }
 
   /**
@@ -89,7 +95,8 @@ public final class Faults {
         forgetting,
         errors,
         restarts,
-        unsafe);
+        unsafe,
+        replicas);
   }
 
   /**
@@ -98,7 +105,8 @@ public final class Faults {
    * a call (rules 4.2, 4.3, 9.2, 9.4).
    */
   public Faults withForgetting(Forgetting how) {
-    return new Faults(files, diskBytes, foreign, connection, how, errors, restarts, unsafe);
+    return new Faults(
+        files, diskBytes, foreign, connection, how, errors, restarts, unsafe, replicas);
   }
 
   /**
@@ -107,7 +115,8 @@ public final class Faults {
    * then close the connection (rules 5.1, 5.2). Needs {@link #withConnection}.
    */
   public Faults withErrorReply(ErrorReply error) {
-    return new Faults(files, diskBytes, foreign, connection, forgetting, error, restarts, unsafe);
+    return new Faults(
+        files, diskBytes, foreign, connection, forgetting, error, restarts, unsafe, replicas);
   }
 
   /**
@@ -118,7 +127,8 @@ public final class Faults {
    * @param start starts an engine that no other test uses, and returns when it answers
    */
   public Faults withRestart(Callable<? extends RestartableEngine> start) {
-    return new Faults(files, diskBytes, foreign, connection, forgetting, errors, start, unsafe);
+    return new Faults(
+        files, diskBytes, foreign, connection, forgetting, errors, start, unsafe, replicas);
   }
 
   /**
@@ -126,7 +136,24 @@ public final class Faults {
    * such as not syncing: the kit checks that {@code open} refuses them (rule 7.4).
    */
   public Faults withUnsafeTargets(UnsafeTargets targets) {
-    return new Faults(files, diskBytes, foreign, connection, forgetting, errors, restarts, targets);
+    return new Faults(
+        files, diskBytes, foreign, connection, forgetting, errors, restarts, targets, replicas);
+  }
+
+  /**
+   * The engine copies its data from a primary to replicas: the kit may start such a set for a
+   * single test, stall its replication, resume it and fail over (rules 2.2, 4.2, 5.1, 9.1).
+   *
+   * @param start starts a set that no other test uses, configured as the backend requires in
+   *     production, and returns when every replica follows the primary
+   */
+  public Faults withReplicas(Callable<? extends ReplicatedEngine> start) {
+    return new Faults(
+        files, diskBytes, foreign, connection, forgetting, errors, restarts, unsafe, start);
+  }
+
+  Optional<Callable<? extends ReplicatedEngine>> replicas() {
+    return Optional.ofNullable(replicas);
   }
 
   Optional<Callable<? extends RestartableEngine>> restarts() {
@@ -213,6 +240,43 @@ public final class Faults {
      * answers. What it kept only in memory must be gone. Never called by two threads at once.
      */
     void restart() throws Exception;
+  }
+
+  /**
+   * A running primary with its replicas, which one test has to itself. The kit makes one call at a
+   * time, and closes the set at the end of that test, even while replicas are stalled.
+   */
+  public interface ReplicatedEngine extends Closeable {
+    /**
+     * A registry in this set that nobody has opened. The target names the servers as in production,
+     * and stays valid after a failover.
+     *
+     * @param directory an empty directory, for the target's work directory
+     */
+    StorageTarget target(Path directory) throws Exception;
+
+    /** The number of servers beside the primary: at least one, and always the same. */
+    int replicas();
+
+    /**
+     * Cuts one replica off from the primary's writes. Nothing that is written after this returns
+     * reaches that replica until {@link #resume} or {@link #failOver}, which may be a minute later,
+     * times the kit's time factor. Clients can still reach every server. The kit may stall all
+     * replicas, one after the other.
+     *
+     * @param replica from 0 to {@code replicas() - 1}; each number means another current replica
+     */
+    void stall(int replica) throws Exception;
+
+    /** Ends every stall, and returns when the set has a primary that every replica follows. */
+    void resume() throws Exception;
+
+    /**
+     * Kills the primary and puts a replica in its place, so that the writes that no replica has
+     * received are lost for good. Then ends every stall, and returns when the set again has {@link
+     * #replicas} replicas that follow. Called only while all replicas are stalled.
+     */
+    void failOver() throws Exception;
   }
 
   /** Sets up engines whose settings would break the contract. */

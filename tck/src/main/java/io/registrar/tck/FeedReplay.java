@@ -80,9 +80,14 @@ final class FeedReplay {
   /** A new session, whose snapshot shows what became of a commit in doubt (rule 5.3). */
   StorageSession settle(Storage storage) throws StorageException {
     StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
-    RegistryContents fence = RegistryContents.drain(session.snapshot());
-    states.put(fence.version(), fence);
+    adopt(RegistryContents.drain(session.snapshot()));
     return session;
+  }
+
+  /** Takes a new session's snapshot for the state of its version, and returns it. */
+  RegistryContents adopt(RegistryContents fence) {
+    states.put(fence.version(), fence);
+    return fence;
   }
 
   /** The next event; quiet, after a pause, if the storage is unavailable, which it may be. */

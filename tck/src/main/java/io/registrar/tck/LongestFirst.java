@@ -25,6 +25,7 @@ final class LongestFirst implements MethodOrderer {
           CutOffRules.class,
           ElectionRules.class,
           EngineRules.class,
+          ReplicaRules.class,
           ConnectionRules.class,
           DurabilityRules.class,
           LifeCycleRules.class,

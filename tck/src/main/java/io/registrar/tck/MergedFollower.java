@@ -55,6 +55,19 @@ final class MergedFollower implements AutoCloseable {
     return true;
   }
 
+  /** Takes the next step if one comes in this time; none has to. */
+  void listen(Duration time) throws StorageException {
+    Deadline end = Deadline.after(time);
+    ChangeEvent event = new ChangeEvent.Quiet();
+    while (event instanceof ChangeEvent.Quiet && !end.hasPassed()) {
+      event = FeedReplay.poll(feed, Duration.ofSeconds(1));
+    }
+    if (event instanceof ChangeEvent.Committed step) {
+      steps.add(step);
+      at = step.version();
+    }
+  }
+
   /** Fails unless the feed arrives at the latest version, by correct steps. */
   void mustKeepUp(FeedReplay replay, String who) throws StorageException {
     Assertions.assertTrue(reaches(replay.version()), () -> who + " gave up at version " + at);

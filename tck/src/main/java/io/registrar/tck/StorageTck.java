@@ -48,6 +48,7 @@ public abstract class StorageTck
         OutcomeRules,
         ConnectionRules,
         EngineRules,
+        ReplicaRules,
         LifeCycleRules,
         ReopeningRules,
         DamageRules,

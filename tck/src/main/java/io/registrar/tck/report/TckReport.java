@@ -41,6 +41,9 @@ public record TckReport(
   /** Why the test that restarts the engine is not applicable. */
   public static final String NO_RESTART = "the backend offers no engine to restart";
 
+  /** Why the tests that stall replication are not applicable. */
+  public static final String NO_REPLICAS = "the backend offers no replicas to stall";
+
   /** The fact that says whether requests were answered with errors although they took effect. */
   public static final String ERROR_REPLIES = "errors after the effect";
 
@@ -94,7 +97,8 @@ public record TckReport(
             : "";
     return withoutProxy()
         + errors
-        + withoutRestart()
+        + without(NO_RESTART, "a restart of the engine (the kit needs Faults.withRestart)")
+        + without(NO_REPLICAS, "lagging replicas and failover (the kit needs Faults.withReplicas)")
         + durable
         + verdict
         + (excluded > 0 ? " " + excluded + " were excluded." : "");
@@ -115,15 +119,14 @@ public record TckReport(
   }
 
   /** The engine of a storage that is not shared dies with its process, which other tests kill. */
-  private String withoutRestart() {
+  private String without(String reason, String what) {
     boolean skipped =
         results.stream()
             .anyMatch(
                 result ->
-                    result.verdict() == Verdict.NOT_APPLICABLE
-                        && result.detail().endsWith(NO_RESTART));
+                    result.verdict() == Verdict.NOT_APPLICABLE && result.detail().endsWith(reason));
     return skipped && facts.getOrDefault("capabilities", "").contains("SHARED")
-        ? "Not tested: a restart of the engine (the kit needs Faults.withRestart). "
+        ? "Not tested: " + what + ". "
         : "";
   }
 

@@ -65,6 +65,17 @@ class TckReportTest {
   }
 
   @Test
+  void aSharedStorageWithoutReplicasSaysSoFirst() {
+    RuleResult alone =
+        new RuleResult("4.2", "rule_4_2_g", "", Verdict.NOT_APPLICABLE, TckReport.NO_REPLICAS, 0);
+
+    assertThat(report("DURABLE, SHARED", KEPT, alone).headline())
+        .startsWith("Not tested: lagging replicas and failover");
+    assertThat(report("DURABLE, SHARED", KEPT, alone).contractKept()).isTrue();
+    assertThat(report("DURABLE", KEPT, alone).headline()).startsWith("Keeps");
+  }
+
+  @Test
   void aTestThatCouldNotFinishIsNamed() {
     RuleResult busy = new RuleResult("H", "rule_H_e", "", Verdict.NOT_RUN, "it was busy", 0);
 

@@ -1,0 +1,246 @@
+package io.registrar.tck;
+
+import io.registrar.spi.Batch;
+import io.registrar.spi.Capability;
+import io.registrar.spi.CommitUnknownException;
+import io.registrar.spi.Floor;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
+import io.registrar.spi.UnavailableException;
+import io.registrar.tck.OutcomeRules.Outcome;
+import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.history.Finding;
+import io.registrar.tck.report.TckReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A registry on a set of replicas that one test has to itself. A test stalls replicas, attempts one
+ * commit, and ends the stall. The registry is then reopened, and must hold what that commit was
+ * told. Driven by the test's thread.
+ */
+final class ReplicatedRegistry implements AutoCloseable {
+  /** How long the engine and its clients may need to work again after a stall. */
+  private static final Duration RECOVERY = Duration.ofSeconds(60);
+
+  private static final long PAUSE_NANOS = 100_000_000;
+
+  private final RegistryUnderTest underTest;
+  private final Faults.ReplicatedEngine engine;
+  private final StorageTarget target;
+  private final FeedReplay replay = new FeedReplay();
+  private final Workers workers = new Workers();
+  private final List<Storage> open = new ArrayList<>();
+  private @Nullable StorageSession session;
+  private @Nullable Attempt attempt;
+  private int batches;
+
+  /** What a commit was told, and the states without it and with it. */
+  private record Attempt(Outcome told, RegistryContents without, RegistryContents with) {}
+
+  private ReplicatedRegistry(
+      RegistryUnderTest underTest, Faults.ReplicatedEngine engine, StorageTarget target) {
+    this.underTest = underTest;
+    this.engine = engine;
+    this.target = target;
+  }
+
+  /** Starts the backend's set and commits to it, or ends the test as not applicable. */
+  static ReplicatedRegistry start(RegistryUnderTest underTest) throws Exception {
+    Faults.ReplicatedEngine engine =
+        underTest
+            .faults()
+            .replicas()
+            .orElseThrow(() -> new NotApplicable(TckReport.NO_REPLICAS))
+            .call();
+    try {
+      if (engine.replicas() < 1) {
+        throw new AssertionError("the engine of withReplicas has no replica");
+      }
+      StorageTarget target = engine.target(underTest.directory("replicated"));
+      ReplicatedRegistry registry = new ReplicatedRegistry(underTest, engine, target);
+      registry.reopen();
+      registry.commit();
+      return registry;
+    } catch (Exception | AssertionError e) {
+      try (engine) {
+        throw e;
+      }
+    }
+  }
+
+  int replicas() {
+    return engine.replicas();
+  }
+
+  FeedReplay replay() {
+    return replay;
+  }
+
+  /** The provider's own storage that the session belongs to, until the stall ends. */
+  Storage writer() {
+    return open.get(0);
+  }
+
+  StorageSession session() {
+    return Objects.requireNonNull(session);
+  }
+
+  /** A further storage until the stall ends, or the writer if the registry cannot be shared. */
+  Storage reader() throws StorageException {
+    return writer().capabilities().contains(Capability.SHARED) ? openAnother() : writer();
+  }
+
+  /** Commits while nothing is stalled, until a commit is acknowledged. */
+  void commit() throws Exception {
+    patiently(
+        () -> {
+          try {
+            replay.commit(session(), nextBatch());
+          } catch (CommitUnknownException e) {
+            session = replay.settle(writer());
+            throw new UnavailableException("no commit is acknowledged although nothing stalls", e);
+          }
+          return replay.version();
+        });
+  }
+
+  void stall(int replica) throws Exception {
+    engine.stall(replica);
+  }
+
+  void stallAll() throws Exception {
+    for (int replica = 0; replica < replicas(); replica++) {
+      engine.stall(replica);
+    }
+  }
+
+  /** Tries the one commit of a stall. */
+  Outcome attempt(Duration timeout) throws Exception {
+    Batch batch = nextBatch();
+    RegistryContents without = replay.latest();
+    RegistryContents with = without.after(batch, without.version() + 1);
+    // On another thread, because an engine may wait for its replicas for ever.
+    Future<Outcome> commit = workers.start(() -> replay.attempt(session(), batch, timeout));
+    Duration limit = timeout.plus(Deadline.scaled(OutcomeRules.GRACE));
+    try {
+      Outcome told = commit.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      attempt = new Attempt(told, without, with);
+      return told;
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof Exception cause ? cause : e;
+    } catch (TimeoutException e) {
+      Finding late =
+          new Finding(
+              "5.4",
+              "a commit with a timeout of " + timeout + " still waits for replicas after " + limit);
+      late.initCause(e);
+      throw late;
+    }
+  }
+
+  /** Ends the stall with all that the primary has. */
+  void resume() throws Exception {
+    engine.resume();
+    settle("after replication has resumed");
+    commit();
+  }
+
+  /** Ends the stall of all replicas with the loss of what only the primary has. */
+  void failOver() throws Exception {
+    // With no client left to send the commit again, only a faulty hook can let it survive.
+    closeStorages();
+    engine.failOver();
+    if (settle("after a failover")) {
+      throw new AssertionError(
+          "the hook withReplicas injected nothing: a commit that was made while all replicas were"
+              + " stalled has survived the failover. Its stall() must keep writes from the replica,"
+              + " and its failOver() must lose them");
+    }
+    commit();
+  }
+
+  /** Fails unless the attempted commit ended as it was told; returns whether it took effect. */
+  private boolean settle(String when) throws Exception {
+    Attempt made = Objects.requireNonNull(attempt);
+    RegistryContents found = reopen();
+    boolean tookEffect = found.equals(made.with());
+    if (tookEffect && made.told() == Outcome.NO_EFFECT) {
+      throw new Finding(
+          "5.1",
+          "a commit that was reported as failed while replicas were stalled is there "
+              + when
+              + "; it must throw CommitUnknownException");
+    }
+    if (!tookEffect && (made.told() == Outcome.COMMITTED || !found.equals(made.without()))) {
+      RegistryContents owed = made.told() == Outcome.COMMITTED ? made.with() : made.without();
+      throw new Finding(
+          "2.2",
+          "the state of version "
+              + owed.version()
+              + " was acknowledged, but is lost "
+              + when
+              + ": the registry has version "
+              + found.version()
+              + ". A commit must wait until enough replicas have it");
+    }
+    return tookEffect;
+  }
+
+  /** Rule 7.3 lets a storage fail until it is reopened. Returns the state at the new fence. */
+  private RegistryContents reopen() throws Exception {
+    return patiently(
+        () -> {
+          closeStorages();
+          session = openAnother().acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
+          return replay.adopt(RegistryContents.drain(session().snapshot()));
+        });
+  }
+
+  private Storage openAnother() throws StorageException {
+    Storage storage = underTest.openUnwrapped(target);
+    open.add(storage);
+    return storage;
+  }
+
+  private Batch nextBatch() {
+    return Samples.puts(3, "batch " + ++batches);
+  }
+
+  private static <T> T patiently(RetryBudget.Call<T> call) throws StorageException {
+    Deadline end = Deadline.after(RECOVERY);
+    while (true) {
+      try {
+        return call.make();
+      } catch (UnavailableException e) {
+        if (end.hasPassed()) {
+          throw e;
+        }
+        LockSupport.parkNanos(PAUSE_NANOS);
+      }
+    }
+  }
+
+  private void closeStorages() {
+    open.forEach(Storage::close);
+    open.clear();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (engine;
+        workers) {
+      closeStorages();
+    }
+  }
+}
