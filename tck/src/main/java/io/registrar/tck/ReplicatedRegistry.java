@@ -17,10 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +35,6 @@ final class ReplicatedRegistry implements AutoCloseable {
   private final Faults.ReplicatedEngine engine;
   private final StorageTarget target;
   private final FeedReplay replay = new FeedReplay();
-  private final Workers workers = new Workers();
   private final List<Storage> open = new ArrayList<>();
   private @Nullable StorageSession session;
   private @Nullable Attempt attempt;
@@ -130,23 +125,9 @@ final class ReplicatedRegistry implements AutoCloseable {
     Batch batch = nextBatch();
     RegistryContents without = replay.latest();
     RegistryContents with = without.after(batch, without.version() + 1);
-    // On another thread, because an engine may wait for its replicas for ever.
-    Future<Outcome> commit = workers.start(() -> replay.attempt(session(), batch, timeout));
-    Duration limit = timeout.plus(Deadline.scaled(OutcomeRules.GRACE));
-    try {
-      Outcome told = commit.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-      attempt = new Attempt(told, without, with);
-      return told;
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof Exception cause ? cause : e;
-    } catch (TimeoutException e) {
-      Finding late =
-          new Finding(
-              "5.4",
-              "a commit with a timeout of " + timeout + " still waits for replicas after " + limit);
-      late.initCause(e);
-      throw late;
-    }
+    Outcome told = StalledCommit.make(() -> replay.attempt(session(), batch, timeout), timeout);
+    attempt = new Attempt(told, without, with);
+    return told;
   }
 
   /** Ends the stall with all that the primary has. */
@@ -238,8 +219,7 @@ final class ReplicatedRegistry implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (engine;
-        workers) {
+    try (engine) {
       closeStorages();
     }
   }

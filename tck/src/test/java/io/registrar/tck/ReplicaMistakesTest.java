@@ -12,12 +12,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of replicas find each {@link ReplicaMistake}, and a hook that does nothing. */
-@Tag("slow")
 class ReplicaMistakesTest {
   private static final String LAG = "rule_4_2_aLaggingReplicaGivesNoStaleAnswer";
   private static final String WAIT = "rule_5_1_aCommitThatWaitsForReplicasInVainHasNotFailed";
@@ -32,6 +32,7 @@ class ReplicaMistakesTest {
     ONLY_RESUMES
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {LAG, WAIT, FAILOVER})
   void aStorageWithoutAMistakeIsAccepted(String test) throws IOException {
@@ -41,13 +42,13 @@ class ReplicaMistakesTest {
         .anyMatch(result -> result.test().equals(test) && result.verdict() == Verdict.KEPT);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "READS_FROM_A_REPLICA, " + LAG + ", 4.2, a read while replica 1 lags",
     "TAKES_ITS_SNAPSHOT_FROM_A_REPLICA, " + LAG + ", 4.1, snapshot while replica 1 lags",
     "CONFIRMS_ON_A_REPLICA, " + LAG + ", 3.5, is confirmed while replica 1 lags",
     "FAILS_WHEN_REPLICAS_ARE_LATE, " + WAIT + ", 5.1, is there after replication has resumed",
-    "WAITS_FOR_REPLICAS_FOR_EVER, " + WAIT + ", 5.4, still waits for replicas",
     "WAITS_FOR_NO_REPLICA, " + WAIT + ", 2.2, is lost after a failover",
     "WAITS_FOR_NO_REPLICA, " + FAILOVER + ", 2.2, is lost after a failover",
     "FEEDS_FROM_THE_PRIMARY, " + FAILOVER + ", 9.1, a feed delivered version 3"
@@ -60,6 +61,15 @@ class ReplicaMistakesTest {
         .hasMessageContaining(words);
   }
 
+  /** A long test, because the kit waits minutes for this commit on a busy machine. */
+  @Tag("full")
+  @Test
+  void aCommitThatHangsFailsOnAnyMachine() {
+    aMistakeIsPutDownToItsRule(
+        ReplicaMistake.WAITS_FOR_REPLICAS_FOR_EVER, WAIT, "5.4", "still waits for replicas");
+  }
+
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
     "STALLS_NOTHING, " + WAIT,
