@@ -166,6 +166,7 @@ interface ConnectionRules extends RuleGroup {
     underTest().open().close();
     Faults faults = underTest().faults();
     AtomicInteger untouched = new AtomicInteger();
+    Optional<WatchedErrorReply> errors = faults.errors().map(WatchedErrorReply::new);
     ProxiedEngine engine =
         new ProxiedEngine(
             underTest().target(),
@@ -173,14 +174,35 @@ interface ConnectionRules extends RuleGroup {
                 underTest().targetIn(underTest().directory("first" + untouched.incrementAndGet())),
             connection.engine(),
             connection.detour(),
-            faults.errors(),
+            errors.map(Faults.ErrorReply.class::cast),
             faults.forgetting());
-    underTest()
-        .found(
-            TckReport.ERROR_REPLIES,
-            faults.errors().isPresent() ? "tested" : TckReport.NOT_OFFERED);
+    if (errors.isEmpty()) {
+      underTest().found(TckReport.ERROR_REPLIES, TckReport.NOT_OFFERED);
+    }
     FaultEnumeration enumeration = new FaultEnumeration(engine, HistoryRules.SEED, time());
-    underTest().found("network faults of " + what, enumeration.run(calls, fates));
+    try {
+      underTest().found("network faults of " + what, enumeration.run(calls, fates));
+      if (errors.isPresent()) {
+        errors.get().mustFit(() -> answerCommitsWithErrors(engine));
+      }
+    } finally {
+      underTest().found("faults injected into " + what, enumeration.injected());
+      if (errors.filter(WatchedErrorReply::hasGivenAnError).isPresent()) {
+        underTest().found(TckReport.ERROR_REPLIES, "tested");
+      }
+    }
+  }
+
+  private String answerCommitsWithErrors(ProxiedEngine engine) throws Exception {
+    // Each enumeration numbers its registries from 1, and so needs a target of its own.
+    StorageTarget fresh = engine.untouched().get();
+    underTest().open(fresh).close();
+    // An enumeration in which no fault at all happens blames the detour, hence the lost reply.
+    Set<Fate> fates =
+        EnumSet.of(Fate.REPLY_LOST, Fate.ERROR_AFTER_THE_EFFECT, Fate.ERROR_BEFORE_THE_EFFECT);
+    return new FaultEnumeration(
+            engine.withTarget(fresh), HistoryRules.SEED, Optional.of(Duration.ZERO))
+        .run(EnumSet.of(SpiCall.COMMIT), fates);
   }
 
   /** The time that this run gives each test. */

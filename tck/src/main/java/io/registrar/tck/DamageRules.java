@@ -4,6 +4,7 @@ import io.registrar.spi.IncompatibleException;
 import io.registrar.tck.fault.FileDamage;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Assertions;
@@ -21,6 +22,7 @@ interface DamageRules extends RuleGroup {
   default void rule_7_1_aChangedByteIsNeverServed() throws Exception {
     LedRegistry led = LedRegistry.written(underTest(), offeredFiles());
     Random random = new Random(HistoryRules.SEED);
+    int changed = 0;
     for (Path file : led.files()) {
       led.restore();
       long size = Files.size(file);
@@ -36,8 +38,10 @@ interface DamageRules extends RuleGroup {
                 size,
                 file.getFileName(),
                 HistoryRules.SEED));
+        changed++;
       }
     }
+    underTest().found("bits changed in files", Integer.toString(changed));
   }
 
   @Rule(
@@ -46,11 +50,13 @@ interface DamageRules extends RuleGroup {
       lookAt = "files that are created anew where they are missing; logs read to their first end")
   default void rule_7_1_aLostFileIsNeverServedAsNothing() throws Exception {
     LedRegistry led = LedRegistry.written(underTest(), offeredFiles());
-    for (Path file : led.files()) {
+    List<Path> files = led.files();
+    for (Path file : files) {
       led.mustDetectOrSurvive(
           () -> FileDamage.truncate(file, Files.size(file) / 2), "half of " + file + " was lost");
       led.mustDetectOrSurvive(() -> Files.delete(file), file + " was lost");
     }
+    underTest().found("files halved and lost", Integer.toString(files.size()));
   }
 
   @Rule(

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Timeout;
 
 /** Rules 7.3 and 7.4 on engines that a test has to itself: one restarts, and others are unsafe. */
@@ -34,7 +33,7 @@ interface EngineRules extends RuleGroup {
     Callable<? extends Faults.RestartableEngine> start =
         underTest().faults().restarts().orElseThrow(() -> new NotApplicable(TckReport.NO_RESTART));
     Faults.Detour detour = underTest().offeredConnection().detour();
-    try (Faults.RestartableEngine engine = start.call()) {
+    try (WatchedEngine engine = new WatchedEngine(start.call())) {
       StorageTarget target = engine.target(underTest().directory("restarted"));
       Set<SpiCall> calls;
       try (Storage storage = PatientOpen.of(target)) {
@@ -56,6 +55,8 @@ interface EngineRules extends RuleGroup {
           new FaultEnumeration(
               proxied, HistoryRules.SEED, ConnectionRules.time(), Optional.of(engine));
       underTest().found("restarts of the engine", enumeration.run(calls, faults));
+      underTest().found("faults injected around restarts", enumeration.injected());
+      underTest().found("restarts that happened", engine.mustHaveRestarted(target));
     }
   }
 
@@ -82,7 +83,10 @@ interface EngineRules extends RuleGroup {
           }
           refused.incrementAndGet();
         });
-    Assertions.assertTrue(refused.get() > 0, "withUnsafeTargets passed no target to its check");
+    underTest().found("unsafe targets refused", refused.toString());
+    if (refused.get() == 0) {
+      throw new HookFailed("withUnsafeTargets", "passed no target to its check; pass at least one");
+    }
   }
 
   private static Set<SpiCall> callsOf(Storage storage) {

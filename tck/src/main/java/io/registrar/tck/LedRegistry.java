@@ -55,6 +55,13 @@ final class LedRegistry {
     LedRegistry led = new LedRegistry(underTest, files);
     led.write(0, AGENTS / 2);
     led.write(AGENTS / 2, AGENTS);
+    if (!Files.exists(files) || led.files().isEmpty()) {
+      throw new HookFailed(
+          "withFiles",
+          "names "
+              + files
+              + ", which holds no data after commits; name the directory of the registry's files");
+    }
     FileDamage.copyTree(files, led.pristine);
     try (Storage storage = led.target.openSteadily()) {
       led.state = RegistryUnderTest.read(storage);

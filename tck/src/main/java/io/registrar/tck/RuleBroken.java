@@ -1,6 +1,7 @@
 package io.registrar.tck;
 
 import io.registrar.tck.history.Finding;
+import io.registrar.tck.history.Thrown;
 import java.util.Optional;
 
 /**
@@ -20,15 +21,17 @@ public final class RuleBroken extends AssertionError {
             + (broken(rule, cause).equals(rule.value()) ? "" : "found by ")
             + test
             + ")\n  expected: "
-            + FailedCall.inSetUp(rule, cause).map(call -> call.expects).orElse(rule.expects())
+            + hint(rule, cause).expects()
             + "\n  happened: "
             + cause
+            + Thrown.in(cause)
+                .filter(text -> !cause.toString().contains(text))
+                .map(text -> "\n  thrown:   " + text)
+                .orElse("")
             + because.map(text -> "\n  because:  " + text).orElse("")
             + "\n  look at:  "
             + because.map(text -> CommitTrail.lookAt(text) + "; else: ").orElse("")
-            + FailedCall.inSetUp(rule, cause)
-                .map(call -> call.method + "(), which threw this while the test was being set up")
-                .orElse(rule.lookAt())
+            + hint(rule, cause).lookAt()
             + "\n  repeat:   "
             + repeat,
         cause);
@@ -47,6 +50,16 @@ public final class RuleBroken extends AssertionError {
         .map(rules -> rules.get(0))
         .or(() -> FailedCall.inSetUp(tested, cause).map(call -> call.rule))
         .orElse(tested.value());
+  }
+
+  private static RuleHint hint(Rule tested, Throwable cause) {
+    return FailedCall.inSetUp(tested, cause)
+        .map(
+            call ->
+                new RuleHint(
+                    call.expects,
+                    call.method + "(), which threw this while the test was being set up"))
+        .orElseGet(() -> RuleHint.of(broken(tested, cause), tested));
   }
 
   /** The number of the rule in the storage contract. */

@@ -75,6 +75,9 @@ final class RuleExtension implements BeforeAllCallback, AfterAllCallback, Invoca
     try {
       invocation.proceed();
       record.add(rule, test, Verdict.KEPT, null, System.nanoTime() - began);
+    } catch (HookFailed e) {
+      record.add(rule, test, Verdict.NOT_RUN, e, System.nanoTime() - began);
+      throw e;
     } catch (NotApplicable | FaultNotAvailable e) {
       record.add(rule, test, Verdict.NOT_APPLICABLE, e, System.nanoTime() - began);
       throw e;

@@ -36,6 +36,10 @@ public final class ObservedRegistry {
   /** How much longer than its timeout a call may take on a busy machine. */
   public static final Duration GRACE = Deadline.scaled(Duration.ofSeconds(5));
 
+  /** Why this thread's latest call had no answer, for the message of {@link #patiently}. */
+  private static final ThreadLocal<StorageException> LATEST_FAILURE = new ThreadLocal<>();
+
+  private final Map<Integer, StorageException> thrownByCommits = new ConcurrentHashMap<>();
   private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
   private final Map<Integer, Batch> batches = new ConcurrentHashMap<>();
   private final AtomicInteger operations = new AtomicInteger();
@@ -119,6 +123,10 @@ public final class ObservedRegistry {
     List<Violation> violations = HistoryCheck.of(history, Duration.ofDays(1));
     if (!violations.isEmpty()) {
       StringBuilder what = new StringBuilder("first " + violations.get(0));
+      if (violations.get(0).call() instanceof Call.Commit commit) {
+        Optional.ofNullable(thrownByCommits.get(commit.op()))
+            .ifPresent(e -> what.append("\n      which threw ").append(Thrown.text(e)));
+      }
       violations.stream()
           .skip(1)
           .limit(2)
@@ -132,11 +140,16 @@ public final class ObservedRegistry {
       String rule, String what, Duration time, Supplier<Optional<T>> call) {
     io.registrar.spi.support.Deadline end = io.registrar.spi.support.Deadline.after(time);
     for (int attempt = 1; ; attempt++) {
+      LATEST_FAILURE.remove();
       Optional<T> answer = call.get();
       if (answer.isPresent()) {
         return answer.get();
       } else if ((end.hasPassed() && attempt > 1) || Thread.currentThread().isInterrupted()) {
-        throw late(rule, what + " on a healthy connection has not succeeded within " + time);
+        String why =
+            Optional.ofNullable(LATEST_FAILURE.get())
+                .map(e -> "; it last threw " + Thrown.text(e))
+                .orElse("");
+        throw late(rule, what + " on a healthy connection has not succeeded within " + time + why);
       }
       LockSupport.parkNanos(Math.min(attempt, 50) * 2_000_000L);
     }
@@ -155,6 +168,7 @@ public final class ObservedRegistry {
 
   /** Fails unless the storage was unavailable, or says truly that it is closed. */
   public void mustBeAllowed(String what, Storage storage, StorageException failure) {
+    LATEST_FAILURE.set(failure);
     if (!(failure instanceof UnavailableException
         || (failure instanceof ClosedException && isClosed(storage)))) {
       AssertionError broken = broken("7.3", what + " may not fail with " + failure);
@@ -192,6 +206,11 @@ public final class ObservedRegistry {
     int op = operations.incrementAndGet();
     batches.put(op, kind.batch(op, base, limits));
     return op;
+  }
+
+  void threw(int op, StorageException failure) {
+    thrownByCommits.put(op, failure);
+    LATEST_FAILURE.set(failure);
   }
 
   void add(Call call) {

@@ -57,6 +57,7 @@ public final class ObservedSession {
       }
       known = version;
     } catch (StorageException e) {
+      registry.threw(op, e);
       outcome = failed("commit", e);
     }
     registry.add(

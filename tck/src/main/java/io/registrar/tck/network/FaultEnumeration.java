@@ -31,6 +31,7 @@ public final class FaultEnumeration {
   private final Optional<Faults.RestartableEngine> restartable;
   private final Trials trials;
   private final Lanes lanes;
+  private final FaultCounts counts = new FaultCounts();
 
   /**
    * Prepares a run.
@@ -68,6 +69,7 @@ public final class FaultEnumeration {
   public String run(Set<SpiCall> calls, Set<Fate> faults) throws Exception {
     try {
       List<Combination> product = product(calls, faults);
+      counts.expect(product);
       Optional<Deadline> end = time.map(Deadline::after);
       TrialPlan plan = new TrialPlan(product, new Random(seed));
       reachMinimum(plan);
@@ -90,6 +92,11 @@ public final class FaultEnumeration {
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  /** For the report: how often each fault has happened so far. */
+  public String injected() {
+    return counts.toString();
   }
 
   private List<Combination> product(Set<SpiCall> calls, Set<Fate> faults) throws Exception {
@@ -122,7 +129,8 @@ public final class FaultEnumeration {
           restartable.get(),
           order,
           wanted,
-          (it, restart) -> plan.record(it, trials.attempt(it, Optional.of(restart))));
+          (it, restart) ->
+              plan.record(it, counts.add(it, trials.attempt(it, Optional.of(restart)))));
       return;
     }
     lanes.run(
@@ -131,7 +139,7 @@ public final class FaultEnumeration {
         it -> {
           boolean injected = false;
           for (int tried = 0; tried < tries && !injected; tried++) {
-            Passed passed = trials.attempt(it);
+            Passed passed = counts.add(it, trials.attempt(it));
             plan.record(it, passed);
             injected = passed.result() == Result.INJECTED;
           }

@@ -21,6 +21,11 @@ public record ProxiedEngine(
     Optional<Faults.ErrorReply> errors,
     Optional<Faults.Forgetting> forgetting) {
 
+  /** The same engine, for trials whose registries are named after this target. */
+  public ProxiedEngine withTarget(StorageTarget other) {
+    return new ProxiedEngine(other, untouched, address, detour, errors, forgetting);
+  }
+
   /** Whether the backend has the hooks that the combination needs. */
   boolean allows(Combination it) {
     return (it.fault().aftermath != Fate.Aftermath.ERROR || errors.isPresent())

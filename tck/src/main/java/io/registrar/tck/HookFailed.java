@@ -1,0 +1,19 @@
+package io.registrar.tck;
+
+/**
+ * A hook of {@link Faults} has not caused its fault. The test fails, but says nothing about the
+ * storage, so the report shows it as not run.
+ */
+final class HookFailed extends AssertionError {
+  private static final long serialVersionUID = 1L;
+
+  /**
+   * Blames a hook.
+   *
+   * @param hook the method of {@link Faults} that was given it
+   * @param what the rest of the sentence: what the hook did, and what it has to do
+   */
+  HookFailed(String hook, String what) {
+    super("the hook of Faults." + hook + " " + what);
+  }
+}
