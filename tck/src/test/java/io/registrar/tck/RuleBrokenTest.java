@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
+import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.history.BatchKind;
 import io.registrar.tck.history.Finding;
 import io.registrar.tck.history.ObservedRegistry;
 import io.registrar.tck.history.ObservedSession;
+import io.registrar.tck.history.PatientOpen;
+import io.registrar.tck.plain.ChosenStorageProvider;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainStorage;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,9 +50,10 @@ class RuleBrokenTest {
   }
 
   @Test
-  void aCommitThatWasToldUntrulyShowsWhatItThrew() {
+  void aCommitThatWasToldUntrulyShowsWhatItThrew(@TempDir Path directory) throws Exception {
     ObservedRegistry registry = new ObservedRegistry();
-    try (PlainStorage storage = new FailsAfterTheEffect()) {
+    try (Storage storage =
+        PatientOpen.of(ChosenStorageProvider.target(FailsAfterTheEffect.class, directory))) {
       ObservedSession session = registry.acquire(storage, Floor.NONE, TIMEOUT).orElseThrow();
       session.commit(BatchKind.SMALL, TIMEOUT);
       assertThatThrownBy(() -> registry.mustBeExplained(storage, TIMEOUT))
@@ -57,9 +63,10 @@ class RuleBrokenTest {
   }
 
   @Test
-  void aCallThatNeverSucceedsShowsWhatItLastThrew() {
+  void aCallThatNeverSucceedsShowsWhatItLastThrew(@TempDir Path directory) throws Exception {
     ObservedRegistry registry = new ObservedRegistry();
-    try (PlainStorage storage = new FailsAfterTheEffect()) {
+    try (Storage storage =
+        PatientOpen.of(ChosenStorageProvider.target(FailsAfterTheEffect.class, directory))) {
       ObservedSession session = registry.acquire(storage, Floor.NONE, TIMEOUT).orElseThrow();
       assertThatThrownBy(
               () ->
@@ -73,7 +80,8 @@ class RuleBrokenTest {
     }
   }
 
-  private static final class FailsAfterTheEffect extends PlainStorage {
+  /** Every commit takes effect, and is told as without effect. */
+  public static class FailsAfterTheEffect extends PlainStorage {
     @Override
     protected long commit(PlainSession by, Batch batch) throws StorageException {
       super.commit(by, batch);
