@@ -50,6 +50,13 @@ class RuleBrokenTest {
   }
 
   @Test
+  void aFindingThatIsPutDownToAnotherRuleKeepsTheException() throws Exception {
+    Finding found = new Finding("7.3", "open may not fail");
+    found.initCause(failure());
+    assertThat(message(CUTS, found.of("6.2"))).contains("error 64");
+  }
+
+  @Test
   void aCommitThatWasToldUntrulyShowsWhatItThrew(@TempDir Path directory) throws Exception {
     ObservedRegistry registry = new ObservedRegistry();
     try (Storage storage =

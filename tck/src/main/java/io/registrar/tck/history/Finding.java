@@ -37,6 +37,9 @@ public final class Finding extends AssertionError {
 
   /** The same, put down to another rule. */
   public Finding of(String rule) {
-    return new Finding(rule, what);
+    Finding other = new Finding(rule, what);
+    // As a cause, the backend's exception could make the failure look like one of load.
+    Optional.ofNullable(getCause()).ifPresent(other::addSuppressed);
+    return other;
   }
 }

@@ -11,9 +11,13 @@ public final class Thrown {
 
   private Thrown() {}
 
-  /** The outermost exception of the contract among a failure and its causes. */
+  /** The outermost exception of the contract among a failure, its causes and what they suppress. */
   public static Optional<String> in(Throwable failure) {
-    return chain(failure).filter(StorageException.class::isInstance).findFirst().map(Thrown::text);
+    return chain(failure)
+        .flatMap(it -> Stream.concat(Stream.of(it), Stream.of(it.getSuppressed())))
+        .filter(StorageException.class::isInstance)
+        .findFirst()
+        .map(Thrown::text);
   }
 
   static String text(Throwable thrown) {
