@@ -58,6 +58,7 @@ public final class ObservedSession {
       }
       known = version;
     } catch (StorageException e) {
+      registry.threw(op, e);
       outcome = failed("commit", e);
     }
     registry.add(
