@@ -47,7 +47,7 @@ final class RegistryTree {
   void open(Deadline deadline) throws StorageException, NoAnswerException {
     while (!exists(deadline)) {
       for (String above : layout.ancestors()) {
-        if (isMissing(above, deadline)) {
+        while (isMissing(above, deadline)) { // a create without an answer may have been lost
           create(List.of(node(above, EMPTY)), deadline);
         }
       }
