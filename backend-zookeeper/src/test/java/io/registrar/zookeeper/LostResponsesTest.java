@@ -57,6 +57,19 @@ class LostResponsesTest {
     return "zk://127.0.0.1:" + proxy.address().getPort() + "/faults";
   }
 
+  /** Each request is longer than the step, so each of the first few is cut on its way once. */
+  @Test
+  void aFirstOpeningSurvivesTheLossOfAnyRequest() throws Exception {
+    for (int bytes = 60; bytes < 600; bytes += 50) {
+      try (TcpProxy own = proxyTo(server)) {
+        own.cutAfter(Direction.TO_SERVER, bytes);
+        try (Storage first = Registries.open(addressOf(own) + "/" + bytes)) {
+          assertThat(Registries.read(first)).isEmpty();
+        }
+      }
+    }
+  }
+
   @Test
   void aCommitWhoseAnswerIsLostIsFoundToHaveTakenEffect() throws Exception {
     StorageSession session = Registries.lead(through);
