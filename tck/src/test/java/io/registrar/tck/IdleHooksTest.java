@@ -10,6 +10,7 @@ import io.registrar.tck.wire.WireStorageProvider;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ class IdleHooksTest {
   private static final String RESTARTS = "rule_7_3_aStorageOutlivesARestartOfItsEngine";
   private static final String COMMITS = "rule_5_2_aCommitWhoseConnectionIsCutIsToldTruly";
   private static final String CONFIRMS = "rule_3_5_aConfirmIsTrueAtEveryExchange";
+  private static final Path REPORT = Path.of("target", "tck-report", "Hooked", "report.json");
 
   @AutoClose private static WireServer server;
   private static @Nullable String seconds;
@@ -81,7 +83,10 @@ class IdleHooksTest {
   @Test
   void aDirectoryWithoutTheFilesFails() throws IOException {
     Faults elsewhere = Faults.none().withFiles(StorageTarget::workDirectory);
-    mustBlame("withFiles", run(elsewhere, "rule_7_1_aChangedByteIsNeverServed"));
+    assertThat(run(elsewhere, "rule_7_1_aChangedByteIsNeverServed"))
+        .singleElement()
+        .satisfies(it -> assertThat(it).hasMessageStartingWith("the hook of Faults.withFiles"));
+    assertThat(REPORT).as("the report of a run that has described no storage").doesNotExist();
   }
 
   private static void mustBlame(String hook, List<Throwable> failures) throws IOException {
@@ -90,14 +95,14 @@ class IdleHooksTest {
     assertThat(report().count(Verdict.KEPT) + report().count(Verdict.BROKEN)).isZero();
   }
 
-  private static List<Throwable> run(Faults faults, String test) {
+  private static List<Throwable> run(Faults faults, String test) throws IOException {
+    Files.deleteIfExists(REPORT);
     offered = faults;
     return BrokenStoragesTest.run(Hooked.class, WireStorageProvider.class, test);
   }
 
   private static TckReport report() throws IOException {
-    return TckReport.read(
-        Path.of("target", "tck-report", Hooked.class.getSimpleName(), "report.json"));
+    return TckReport.read(REPORT);
   }
 
   private static Faults connection() {
