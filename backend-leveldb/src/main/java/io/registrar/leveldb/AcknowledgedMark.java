@@ -1,5 +1,7 @@
 package io.registrar.leveldb;
 
+import io.registrar.disk.DurableNames;
+import io.registrar.internal.SyncedFiles;
 import io.registrar.spi.DamagedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AcknowledgedMark implements AutoCloseable {
   static final String FILE = "ACKNOWLEDGED";
+  static final String UNFINISHED = FILE + ".new";
   private static final int SUM_BITS = 16;
   private static final long SUM_MASK = (1L << SUM_BITS) - 1;
 
@@ -65,14 +68,17 @@ final class AcknowledgedMark implements AutoCloseable {
 
   /** Opens or creates the mark, and syncs it with this number. */
   static AcknowledgedMark create(Path directory, long sequence) throws IOException {
+    Path path = directory.resolve(FILE);
+    ByteBuffer mark = ByteBuffer.allocate(Long.BYTES).putLong(0, seal(sequence));
+    if (!Files.exists(path)) {
+      // A crash must not leave an empty mark, which would read as damage.
+      SyncedFiles.replace(path, directory.resolve(UNFINISHED), mark.duplicate());
+      DurableNames.sync(directory);
+    }
     try (FileChannel channel =
-        FileChannel.open(
-            directory.resolve(FILE),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE)) {
+        FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       // Written once before it is mapped, so that its block is allocated even if the disk is full.
-      channel.write(ByteBuffer.allocate(Long.BYTES).putLong(0, seal(sequence)), 0);
+      channel.write(mark, 0);
       channel.force(true);
       return new AcknowledgedMark(channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES));
     }

@@ -30,7 +30,8 @@ final class StoreCheck {
   private static final Pattern CURRENT = Pattern.compile("MANIFEST-\\d+\n");
 
   private static final Pattern LEFTOVER =
-      Pattern.compile("CURRENT|MANIFEST-.*|[^.]+\\.(log|dbtmp)");
+      Pattern.compile(
+          "CURRENT|MANIFEST-.*|[^.]+\\.(log|dbtmp)|" + Pattern.quote(AcknowledgedMark.UNFINISHED));
 
   /** Other files that a partially created store may contain. */
   private static final Pattern HARMLESS = Pattern.compile("LOCK|LOG|LOG\\.old|OWNER|lost\\+found");

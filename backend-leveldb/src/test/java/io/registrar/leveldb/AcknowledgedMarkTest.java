@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.spi.DamagedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,34 @@ class AcknowledgedMarkTest {
       mark.moveTo(1L << 40);
       assertThat(AcknowledgedMark.read(directory)).hasValue(1L << 40);
     }
+  }
+
+  @Test
+  void isNeverSeenIncompleteWhileItIsCreated() throws Exception {
+    for (int i = 0; i < 20; i++) {
+      Path store = Files.createDirectory(directory.resolve("store-" + i));
+      FutureTask<AcknowledgedMark> creation =
+          new FutureTask<>(() -> AcknowledgedMark.create(store, 7));
+      new Thread(creation).start();
+      // Each read finds what a process that is killed at this moment would leave.
+      while (!creation.isDone()) {
+        assertThat(AcknowledgedMark.read(store).orElse(7)).isEqualTo(7);
+      }
+      creation.get().close();
+    }
+  }
+
+  @Test
+  void aStoreOpensAfterACrashLeftItsFirstMarkUnfinished() throws Exception {
+    TestStores.open(directory).close();
+    Path files = TestStores.files(directory);
+    Files.delete(files.resolve(AcknowledgedMark.FILE));
+    Files.createFile(files.resolve(AcknowledgedMark.UNFINISHED));
+
+    TestStores.open(directory).close();
+
+    assertThat(AcknowledgedMark.read(files)).isPresent();
+    assertThat(files.resolve(AcknowledgedMark.UNFINISHED)).doesNotExist();
   }
 
   @Test
