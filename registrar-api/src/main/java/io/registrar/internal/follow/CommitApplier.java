@@ -21,6 +21,7 @@ import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.MergedChanges;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
@@ -227,7 +228,7 @@ final class CommitApplier {
   /** Empty if the storage is unavailable; the feed later resumes where it stopped. */
   private Optional<ChangeEvent> next(ChangeFeed feed) throws StorageException {
     try {
-      return Optional.of(feed.next(PERIOD));
+      return Optional.of(SharedArrays.next(feed, PERIOD));
     } catch (UnavailableException e) {
       LOG.debug("the change feed is temporarily unavailable", e);
       thread.pause(PAUSE);

@@ -9,13 +9,13 @@ import java.util.Map;
 
 /** Values that are one JSON string, number or boolean. */
 enum ScalarBinding implements JsonBinding {
-  STRING,
-  BOOLEAN,
-  INT,
-  LONG,
-  DOUBLE,
-  INSTANT,
-  DURATION;
+  STRING(String.class),
+  BOOLEAN(Boolean.class),
+  INT(Integer.class),
+  LONG(Long.class),
+  DOUBLE(Double.class),
+  INSTANT(Instant.class),
+  DURATION(Duration.class);
 
   static final Map<Type, ScalarBinding> BY_TYPE =
       Map.of(
@@ -31,6 +31,12 @@ enum ScalarBinding implements JsonBinding {
 
   private static final byte[] TRUE = "true".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] FALSE = "false".getBytes(StandardCharsets.US_ASCII);
+
+  private final Class<?> boxed;
+
+  ScalarBinding(Class<?> boxed) {
+    this.boxed = boxed;
+  }
 
   @Override
   public Object read(AsciiJsonReader in) throws UnusualJsonException {
@@ -52,7 +58,7 @@ enum ScalarBinding implements JsonBinding {
   @Override
   public void write(Object value, AsciiJsonWriter out) throws UnusualJsonException {
     // An unchecked cast can put anything into a map or a list.
-    if (this != BOOLEAN && this != INT && BY_TYPE.get(value.getClass()) != this) {
+    if (value.getClass() != boxed) {
       throw new UnusualJsonException();
     }
     switch (this) {

@@ -7,11 +7,12 @@ import io.registrar.log.internal.consensus.state.ObservedProgress;
 import io.registrar.log.internal.consensus.state.VoteCounter;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.Membership;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * Tracks the replies to the heartbeats of a coordinator (Paxos leader).
@@ -25,6 +26,9 @@ import java.util.TreeMap;
  * </ol>
  */
 final class HeartbeatTracker {
+  /** Less than every round. */
+  private static final long NO_QUORUM = -1;
+
   private static final int MAX_ROUNDS = 512;
 
   private record Ack(DurableProgress progress, long round, long granted) {}
@@ -88,14 +92,13 @@ final class HeartbeatTracker {
   }
 
   boolean isConfirmed(long asked) {
-    return trusted().stream().filter(ack -> ack.round >= asked).count() >= membership.quorum();
+    return reachedByQuorum(Ack::round) >= asked;
   }
 
   /** The send time of the latest confirmed round; empty if none is tracked. */
   Optional<Long> confirmedAt() {
-    long[] answered = trusted().stream().mapToLong(Ack::round).sorted().toArray();
-    int quorum = membership.quorum();
-    return answered.length < quorum ? Optional.empty() : sentAt(answered[answered.length - quorum]);
+    long confirmed = reachedByQuorum(Ack::round);
+    return confirmed == NO_QUORUM ? Optional.empty() : sentAt(confirmed);
   }
 
   /** Discards all lease grants up to the current round. */
@@ -105,23 +108,21 @@ final class HeartbeatTracker {
 
   /** Until when the lease is granted by a quorum; 0 if it is not. */
   long leaseUntil(int lease) {
-    long[] granted = trusted().stream().mapToLong(Ack::granted).sorted().toArray();
-    if (granted.length < membership.quorum()) {
-      return 0;
-    }
-    long latest = granted[granted.length - membership.quorum()];
+    long latest = reachedByQuorum(Ack::granted);
     Long sentAt = sent.get(latest);
     return sentAt == null || latest <= discardedThrough ? 0 : sentAt + lease;
   }
 
-  private List<Ack> trusted() {
-    List<Ack> trusted = new ArrayList<>();
-    acks.forEach(
-        (member, ack) -> {
-          if (observations.trust(member, ack.progress)) {
-            trusted.add(ack);
-          }
-        });
-    return trusted;
+  /** The highest number that a quorum of trusted answers has reached, or {@link #NO_QUORUM}. */
+  private long reachedByQuorum(ToLongFunction<Ack> number) {
+    long[] reached = new long[acks.size()];
+    int trusted = 0;
+    for (Map.Entry<Member, Ack> ack : acks.entrySet()) {
+      if (observations.trust(ack.getKey(), ack.getValue().progress)) {
+        reached[trusted++] = number.applyAsLong(ack.getValue());
+      }
+    }
+    Arrays.sort(reached, 0, trusted);
+    return trusted < membership.quorum() ? NO_QUORUM : reached[trusted - membership.quorum()];
   }
 }
