@@ -33,16 +33,17 @@ launch() {
   class_path=$jar:$more/*${REGISTRAR_CLASSPATH:+:$REGISTRAR_CLASSPATH}
   # Java itself ends a server whose heap is full, with status 3: the error may be caught anywhere, and leave it half alive.
   case $module in
-    reference-master | scheduler) farewell="echo $module: out of memory, raise -Xmx in REGISTRAR_JAVA_OPTS >&2" ;;
-    *) farewell= ;;
+    reference-master | scheduler) server=yes ;;
+    *) server= ;;
   esac
+  farewell="echo $module: out of memory, raise -Xmx in REGISTRAR_JAVA_OPTS >&2"
   # Netty and LevelDB use sun.misc.Unsafe; Java 17 accepts that permission as a property only. No program needs a time
   # zone, and PostgreSQL refuses a login from one that it does not know.
   # shellcheck disable=SC2086 # options are words
   exec "$java" --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Duser.timezone=UTC \
     "-Djava.security.properties=$root/bin/lib/names.security" \
     ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
-    ${farewell:+-XX:+ExitOnOutOfMemoryError "-XX:OnOutOfMemoryError=$farewell"} \
+    ${server:+-XX:+ExitOnOutOfMemoryError "-XX:OnOutOfMemoryError=$farewell" "@$root/bin/lib/compiler.options"} \
     $java_options ${REGISTRAR_JAVA_OPTS:-} -cp "$class_path" "$main_class" "$@"
 }
 

@@ -72,6 +72,12 @@ class CheckoutScriptsTest {
   }
 
   @Test
+  void theMasterGetsTheOptionsOfTheCompiler() throws Exception {
+    assertThat(start().out().lines())
+        .contains("@" + root.toRealPath().resolve("bin/lib/compiler.options"));
+  }
+
+  @Test
   void theFirstBuildLoadsNoChecker() throws Exception {
     ProcessResult.script(directory.resolve("tools/mvn"), "echo installed Maven \"$@\"");
     assertThat(start().err()).contains("installed Maven", "-Punchecked");
