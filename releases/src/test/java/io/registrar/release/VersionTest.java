@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VersionTest {
   @ParameterizedTest
   @CsvSource({
+    "../README, backend-leveldb(?::|</artifactId><version>)([^<`\"]*)",
     "tutorial, registrar-bom</artifactId><version>(.*?)<",
     "tutorial, registrar-(\\d\\S*?)(?:[.]tar|/)",
     "spring-boot, registrar-bom</artifactId><version>(.*?)<",

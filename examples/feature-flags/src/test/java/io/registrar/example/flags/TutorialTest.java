@@ -1,6 +1,6 @@
 package io.registrar.example.flags;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.process.Cluster;
@@ -9,8 +9,6 @@ import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.Requests;
-import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -18,13 +16,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +31,6 @@ class TutorialTest {
   private static final Pattern SOURCE =
       Pattern.compile("Save this as `(\\S+\\.java)`.*?```java\n(.*?)```", Pattern.DOTALL);
   private static final Pattern PRINTED = Pattern.compile(":800.*\n```\n\n```text\n([^`]*)```");
-  private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Ports http = new Ports();
@@ -45,9 +40,11 @@ class TutorialTest {
 
   @Test
   void bookingSurvivesTheKillOfTheLeader() throws IOException {
-    compile();
+    Map<String, String> sources =
+        SOURCE.matcher(PAGE).results().collect(toMap(it -> it.group(1), it -> it.group(2)));
+    PrintedProgram seats = PrintedProgram.compile(project, sources);
     for (int id = 1; id <= 3; id++) {
-      start(id);
+      start(seats, id);
     }
     assertPageShows(0, book(1, "12A", "Ada"), book(2, "12A", "Bob"), list(3));
 
@@ -63,7 +60,7 @@ class TutorialTest {
         book(other, "12A", "Bob"),
         book(other, "12B", "Bob"));
 
-    start(leader);
+    start(seats, leader);
     assertPageShows(2, list(leader));
   }
 
@@ -73,28 +70,11 @@ class TutorialTest {
     assertThat(String.join("", answers)).isEqualTo(printed.get(block));
   }
 
-  private void compile() throws IOException {
-    List<String> arguments = new ArrayList<>(List.of("-Werror", "-Xlint:all,-path", "-proc:none"));
-    arguments.addAll(List.of("-cp", CLASS_PATH, "-d", project.resolve("classes").toString()));
-    for (MatchResult source : SOURCE.matcher(PAGE).results().toList()) {
-      Path file = project.resolve(source.group(1));
-      Files.createDirectories(file.getParent());
-      arguments.add(Files.writeString(file, source.group(2)).toString());
-    }
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(null, said, said, arguments.toArray(String[]::new));
-    assertThat(status).as(said.toString(UTF_8)).isZero();
-  }
-
-  private void start(int id) {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    List<String> command =
-        new ArrayList<>(List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", "classes" + File.pathSeparator + CLASS_PATH, "seats.SeatServer"));
-    command.addAll(List.of(String.valueOf(id), String.valueOf(http.of(id)), "0", members));
-    instances.start(id, () -> new Program("seats-" + id, Command.of(command).in(project)));
+  private void start(PrintedProgram seats, int id) {
+    Command command =
+        seats.command(
+            "seats.SeatServer", String.valueOf(id), String.valueOf(http.of(id)), "0", members);
+    instances.start(id, () -> new Program("seats-" + id, command));
   }
 
   private String book(int id, String seat, String guest) {

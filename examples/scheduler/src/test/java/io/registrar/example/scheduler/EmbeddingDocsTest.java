@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the README and the pages on embedding show is in the source, but for indentation. */
+/** What the pages on embedding show is in the source, but for indentation. */
 class EmbeddingDocsTest {
   private static final Path DOCS = Path.of("../../docs");
   private static final List<String> PAGES =
@@ -26,7 +26,6 @@ class EmbeddingDocsTest {
           "reading.md",
           "elector.md",
           "packaging.md");
-  private static final Path README = Path.of("../../README.md");
   private static final Path SOURCE = Path.of("src/main/java");
   private static final Path TESTS = Path.of("src/test/java");
   private static final Path FLAGS = Path.of("../feature-flags/src");
@@ -39,7 +38,7 @@ class EmbeddingDocsTest {
 
   @Test
   void everySnippetIsInTheSource() throws IOException {
-    StringBuilder pages = new StringBuilder(Files.readString(README));
+    StringBuilder pages = new StringBuilder();
     for (String page : PAGES) {
       pages.append(Files.readString(DOCS.resolve(page)));
     }
