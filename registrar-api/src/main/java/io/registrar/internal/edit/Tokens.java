@@ -3,11 +3,62 @@ package io.registrar.internal.edit;
 import io.registrar.Refusal;
 
 /**
- * The fencing tokens that one commit has given out so far. A token is the registry's position
- * before that commit, followed by 16 bits that count within it. Every later commit begins at a
- * higher position, so no record needs to remember the last token.
+ * The fencing tokens that one commit has given out so far, and why tokens only rise.
+ *
+ * <p>A token is the registry's <em>position</em> before its commit, followed by 16 bits that count
+ * within that commit. The position is the version plus {@code RegistryHeader.tokenOffset}, which is
+ * 0 unless the registry replaces a lost one. No record remembers the last token. It is enough that
+ * the count never overflows, and that after a commit with tokens every commit begins at a higher
+ * position:
+ *
+ * <ol>
+ *   <li><b>Within a commit</b>, each operation counts on from the one before it. It begins below
+ *       2^15 and takes at most 2^15 tokens, so the count fits its bits. A position too high for the
+ *       other bits is refused.
+ *   <li><b>From commit to commit</b>, the storage raises the version. Taking a token forces a
+ *       commit ({@link Draft#fencingToken}), even if no record changes. A batch that is decided
+ *       during the commit before it counts from the next position ({@link #following}), and is
+ *       discarded if that commit fails.
+ *   <li><b>At a takeover</b>, the new leader fences the old one and starts from the version at the
+ *       fence, which includes every acknowledged commit. The old leader may still compute tokens,
+ *       but cannot commit them.
+ *   <li><b>An unknown outcome</b> ends the registrar, so the next commit follows a takeover. If the
+ *       commit in doubt happened, the version is past its tokens. If it did not, they are used
+ *       again, like those of a refused operation or a failed commit, but no result or record has
+ *       shown them.
+ *   <li><b>A move or a restore</b> makes a new registry without the source's offset. Its versions
+ *       begin {@code RegistryImport.AHEAD}, which is 2^32, beyond the source's position at the
+ *       start of the move or in the backup ({@code MoveTarget.take}, {@code RegistryImport.run}).
+ *       That gap covers what the source has committed since.
+ *   <li><b>An accepted loss</b> names a version that a master has seen, and the position goes 2^32
+ *       beyond it ({@code AcceptedLosses.beyond}), to cover commits that this master missed. A
+ *       registry that was rolled back raises its version. One that replaces another raises its
+ *       offset, because a higher version would hide a rollback of its own. Accepting fences the
+ *       leader, so the offset is constant in a term.
+ * </ol>
+ *
+ * <p>The guarantee is for tokens of committed operations. It assumes that the storage keeps what it
+ * has acknowledged, and that fewer than 2^32 commits fall into each gap. Tokens can repeat or go
+ * back in these cases:
+ *
+ * <ul>
+ *   <li>The storage is rolled back, and is led by a master whose witness has not seen the lost
+ *       commits.
+ *   <li>A backup is restored twice, or is older than a move or a restore, and the loss of the later
+ *       registry is not accepted. The gap does not reach beyond that registry, which had a gap of
+ *       its own.
+ *   <li>A registry with an offset is lost, and its successor begins empty or from a backup without
+ *       that offset. The name of a loss has the version, but not the offset.
+ *   <li>A registry with an offset is moved or restored by release 1.1.0 or older, which ignores it.
+ *   <li>A move is taken back, in a registry that has an offset or later needs one. The offset is
+ *       computed from the registry's origin, and {@code MovedRegistry.takeBack} sets an origin that
+ *       is far beyond the registry's version.
+ *   <li>A registry accepts more than eight losses of other registries. The header keeps the latest
+ *       eight, and the offset may have come from an earlier one.
+ * </ul>
  *
  * @param position the version that the commit builds on, plus the header's offset for tokens
+ * @param taken how many tokens the commit has given out
  */
 public record Tokens(long position, int taken) {
   /** For an edit that no embedder's operation sees. */
