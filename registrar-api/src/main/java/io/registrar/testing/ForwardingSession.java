@@ -8,7 +8,9 @@ import java.time.Duration;
 
 /**
  * [For embedders] Forwards every call, default methods included, to another {@link StorageSession}.
- * A test overrides the calls that it wants to observe or make fail.
+ * A test overrides the calls that it wants to observe or make fail. The wrapper is no {@link
+ * io.registrar.spi.SharedArrays.SharingSession}, so the values of each commit are copied even if
+ * the delegate could share them.
  */
 public abstract class ForwardingSession implements StorageSession {
   private final StorageSession delegate;

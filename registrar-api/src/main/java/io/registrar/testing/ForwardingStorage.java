@@ -18,9 +18,40 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * [For embedders] Forwards every call, default methods included, to another {@link Storage}. A test
- * overrides the calls that it wants to observe or make fail. A subclass that lowers {@link #limits}
- * must lower {@link #usualBatch} too.
+ * [For embedders] Forwards each method of {@link Storage}, default methods included, to another
+ * storage. A test overrides the calls that it wants to observe or make fail. A subclass that lowers
+ * {@link #limits} must lower {@link #usualBatch} too.
+ *
+ * <p><b>The delegate's other interfaces are not forwarded.</b> The registrar finds them with {@code
+ * instanceof}, so a wrapped storage loses these abilities without a warning:
+ *
+ * <ul>
+ *   <li>{@link io.registrar.spi.MergedChanges}, of SQL and ZooKeeper. A standby no longer follows a
+ *       feed of changes, so it must read all records to bring its copy up to date, also when it
+ *       takes over.
+ *   <li>{@link io.registrar.spi.HeadLookup}, of SQL and ZooKeeper. Each question for the version or
+ *       the header becomes a {@link #read}, which fetches all records. A standby asks one for each
+ *       current read.
+ *   <li>{@link io.registrar.spi.MembershipAdmin}, of the replicated log. The admin port can neither
+ *       list nor change the members, and a master cannot tell whether its member votes. After a
+ *       move away from the log, a master closes its member at once, perhaps before the others have
+ *       learned of the move. After a move to the log, other masters get the wrong advice on how to
+ *       join.
+ *   <li>The check for deleted files, of LevelDB and the replicated log. A master whose open files
+ *       were deleted stays in order, although its writes are gone at the next start.
+ * </ul>
+ *
+ * <p>To keep one of the first three, a subclass implements that interface and forwards its methods
+ * to the delegate. It must do so only if the delegate implements it, so storages with different
+ * interfaces need different subclasses. The check for deleted files is internal, and a wrapper
+ * cannot keep it.
+ *
+ * <p>Sessions, snapshots, feeds and the election are returned as they are, and lose nothing unless
+ * a subclass wraps them too. A wrapped session, snapshot or feed of the replicated log then copies
+ * each value, unless it implements its interface in {@link io.registrar.spi.SharedArrays}. A
+ * wrapped election of the log loses the internal hints by which masters leave the lead to a better
+ * candidate, and by which a leader with a slow disk hands over. Fencing depends on none of these
+ * abilities.
  */
 public abstract class ForwardingStorage implements Storage {
   private final Storage delegate;
