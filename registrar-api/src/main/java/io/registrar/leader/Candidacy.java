@@ -37,7 +37,7 @@ final class Candidacy {
   private final ElectorState state;
   private final StepDownSignal stepDownSignal;
   private final PauseDetector pauseDetector;
-  private final Duration maxGracePeriod;
+  private final Duration patience;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private final DeduplicatedWarning fault = new DeduplicatedWarning(LOG);
 
@@ -54,7 +54,7 @@ final class Candidacy {
     this.state = state;
     this.stepDownSignal = stepDownSignal;
     this.pauseDetector = pauseDetector;
-    this.maxGracePeriod = settings.maxGracePeriod();
+    this.patience = settings.patience();
   }
 
   /** After a handover, gives other masters time to take over. */
@@ -94,7 +94,7 @@ final class Candidacy {
       LOG.info("this master stands for election without a copy of the records");
     }
     HoldBack holdBack =
-        new HoldBack(election, this::wouldRefuse, pauseDetector, maxGracePeriod, System.nanoTime());
+        new HoldBack(election, this::wouldRefuse, pauseDetector, patience, System.nanoTime());
     if (wouldRefuse() && anotherLeads()) {
       holdBack.anotherLeads(System.nanoTime());
     }

@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An elected master's lease. If it expires on a busy machine, the master keeps leading while it
- * tries to regain it, for a grace period that grows with the measured pauses. This is safe because
- * a new leader fences the old one. The attempt has a thread of its own, so that a storage that
- * hangs cannot prolong that period.
+ * tries to regain it, for a time that grows with the measured pauses. This is safe because a new
+ * leader fences the old one. The attempt has a thread of its own, so that a storage that hangs
+ * cannot prolong that time.
  */
 final class ElectionLease {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionLease.class);
@@ -27,7 +27,7 @@ final class ElectionLease {
   private static final Duration LATE_ANSWER = Duration.ofMillis(250);
 
   private final Campaign campaign;
-  private final Duration maxGracePeriod;
+  private final Duration patience;
   private final PauseDetector pauseDetector;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
   private final Runnable release = OutOfMemory.retrying(() -> held().resign());
@@ -41,11 +41,10 @@ final class ElectionLease {
     Optional<Leadership> win(Duration within) throws StorageException;
   }
 
-  ElectionLease(
-      Leadership won, Campaign campaign, Duration maxGracePeriod, PauseDetector pauseDetector) {
+  ElectionLease(Leadership won, Campaign campaign, Duration patience, PauseDetector pauseDetector) {
     this.held = won;
     this.campaign = campaign;
-    this.maxGracePeriod = maxGracePeriod;
+    this.patience = patience;
     this.pauseDetector = pauseDetector;
   }
 
@@ -85,15 +84,15 @@ final class ElectionLease {
 
   /** Returns false if the lease is lost or was released. */
   private boolean reacquire() throws InterruptedException {
-    Duration gracePeriod = pauseDetector.gracePeriod(maxGracePeriod, System.nanoTime());
-    if (gracePeriod.isZero() || isReleased()) {
+    Duration timeToRegain = pauseDetector.timeToRegain(patience, System.nanoTime());
+    if (timeToRegain.isZero() || isReleased()) {
       return false;
     }
-    Deadline limit = Deadline.after(gracePeriod.plus(LATE_ANSWER)).atMost(maxGracePeriod);
+    Deadline limit = Deadline.after(timeToRegain.plus(LATE_ANSWER)).atMost(patience);
     CompletableFuture<Boolean> regained = new CompletableFuture<>();
     CountDownLatch decided = new CountDownLatch(1);
     regained.thenRun(decided::countDown);
-    Daemons.start("leader-regain", () -> regain(gracePeriod, regained));
+    Daemons.start("leader-regain", () -> regain(timeToRegain, regained));
     try {
       decided.await(limit.leftNanos(), TimeUnit.NANOSECONDS);
     } finally {
@@ -102,10 +101,10 @@ final class ElectionLease {
     return regained.join();
   }
 
-  private void regain(Duration gracePeriod, CompletableFuture<Boolean> regained) {
+  private void regain(Duration timeToRegain, CompletableFuture<Boolean> regained) {
     try {
       try {
-        campaign.win(gracePeriod).ifPresent(won -> keep(won, regained));
+        campaign.win(timeToRegain).ifPresent(won -> keep(won, regained));
       } finally {
         regained.complete(false);
       }
@@ -116,7 +115,7 @@ final class ElectionLease {
     LOG.info(
         "the lease expired on this busy machine, and was {} within {} ms",
         regained.join() ? "regained" : "not regained",
-        gracePeriod.toMillis());
+        timeToRegain.toMillis());
     if (regained.join()) {
       onRegained.run();
     }
@@ -130,7 +129,7 @@ final class ElectionLease {
     return released;
   }
 
-  /** Keeps the regained lease, or resigns it if the grace period or the term has ended. */
+  /** Keeps the regained lease, or resigns it if the time to regain it or the term has ended. */
   private void keep(Leadership won, CompletableFuture<Boolean> regained) {
     synchronized (this) {
       if (!released && regained.complete(true)) {

@@ -41,7 +41,7 @@ public final class ElectorBuilder {
   private AfterLostLead afterLostLead = AfterLostLead.STANDBY;
   private boolean awaitsRepair = true;
   private Duration copyAge = ElectorSettings.COPY_AGE;
-  private Duration maxGracePeriod = ElectorSettings.MAX_GRACE_PERIOD;
+  private Duration patience = ElectorSettings.DEFAULT_PATIENCE;
   private Optional<CrashAddress> crashDetection = Optional.empty();
 
   ElectorBuilder(String storage, Path workDirectory, Map<String, String> options) {
@@ -166,14 +166,14 @@ public final class ElectorBuilder {
   }
 
   /**
-   * Bounds the lease's grace period on busy machines; zero or more, 5 seconds by default. The
-   * period is ten times this master's longest recent scheduling delay, so it is negligible on an
-   * idle machine. A leader whose lease expires keeps leading for that long while it tries to regain
-   * it. If the period is a second or more, a standby waits as long for a silent leader. Fencing is
-   * unaffected.
+   * Bounds the time in which a leader on a busy machine may regain its lease; zero or more, 5
+   * seconds by default. That time is ten times this master's longest recent scheduling delay, so it
+   * is negligible on an idle machine. A leader whose lease expires keeps leading for that long
+   * while it tries to regain it. If the time is a second or more, a standby waits as long for a
+   * silent leader. Fencing is unaffected.
    */
   public ElectorBuilder patience(Duration most) {
-    maxGracePeriod = ElectorSettings.notNegative(most, "patience");
+    patience = ElectorSettings.notNegative(most, "patience");
     return this;
   }
 
@@ -217,7 +217,7 @@ public final class ElectorBuilder {
             options.build(),
             afterLostLead,
             copyAge,
-            maxGracePeriod,
+            patience,
             address,
             awaitsRepair,
             crashDetection);

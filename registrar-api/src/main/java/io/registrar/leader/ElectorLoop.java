@@ -295,7 +295,7 @@ final class ElectorLoop {
         new ElectionLease(
             won,
             within -> candidacy.campaignOnce(election, within).map(it -> offered(election, it)),
-            options.maxGracePeriod(),
+            options.patience(),
             pauseDetector);
     lease.startMonitoring();
     return Optional.of(lease);

@@ -16,12 +16,12 @@ record ElectorSettings(
     RegistrarOptions registrar,
     AfterLostLead afterLostLead,
     Duration copyAge,
-    Duration maxGracePeriod,
+    Duration patience,
     CompletableFuture<String> address,
     boolean awaitsRepair,
     Optional<CrashAddress> crashDetection) {
   static final Duration COPY_AGE = Duration.ofSeconds(5);
-  static final Duration MAX_GRACE_PERIOD = Duration.ofSeconds(5);
+  static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(5);
 
   static Duration notNegative(Duration length, String name) {
     if (length.isNegative()) {

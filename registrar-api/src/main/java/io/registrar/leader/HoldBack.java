@@ -19,7 +19,7 @@ final class HoldBack {
   private final Election election;
   private final BooleanSupplier refuses;
   private final PauseDetector pauseDetector;
-  private final Duration maxGracePeriod;
+  private final Duration patience;
   private final double share = ThreadLocalRandom.current().nextDouble(0.5, 1);
   private long quietSince;
   private boolean sawLeader;
@@ -28,12 +28,12 @@ final class HoldBack {
       Election election,
       BooleanSupplier refuses,
       PauseDetector pauseDetector,
-      Duration maxGracePeriod,
+      Duration patience,
       long now) {
     this.election = election;
     this.refuses = refuses;
     this.pauseDetector = pauseDetector;
-    this.maxGracePeriod = maxGracePeriod;
+    this.patience = patience;
     this.quietSince = now;
   }
 
@@ -44,7 +44,7 @@ final class HoldBack {
 
   boolean applies(long now) {
     long quiet = now - quietSince;
-    return quiet < share * leadersGracePeriod(now).toNanos()
+    return quiet < share * leadersTimeToRegain(now).toNanos()
         || (sawLeader && quiet < IF_REFUSING.toNanos() && refuses.getAsBoolean());
   }
 
@@ -52,9 +52,9 @@ final class HoldBack {
    * On an overloaded machine, masters would keep deposing each other after short pauses. A standby
    * therefore waits, but only if the election can tell a lapsed lease from a resignation.
    */
-  private Duration leadersGracePeriod(long now) {
-    Duration grace = pauseDetector.gracePeriod(maxGracePeriod, now);
+  private Duration leadersTimeToRegain(long now) {
+    Duration time = pauseDetector.timeToRegain(patience, now);
     boolean mayReturn = election instanceof Succession told && !told.leaderResigned();
-    return mayReturn && grace.compareTo(BUSY) >= 0 ? grace : Duration.ZERO;
+    return mayReturn && time.compareTo(BUSY) >= 0 ? time : Duration.ZERO;
   }
 }

@@ -15,25 +15,25 @@ public final class LeaderOptions {
   private final RegistrarOptions registrar;
   private final AfterLostLead afterLostLead;
   private final Duration copyAge;
-  private final Duration maxGracePeriod;
+  private final Duration patience;
   private final CompletableFuture<String> address;
 
   private LeaderOptions(
       RegistrarOptions registrar,
       AfterLostLead afterLostLead,
       Duration copyAge,
-      Duration maxGracePeriod,
+      Duration patience,
       CompletableFuture<String> address) {
     this.registrar = registrar;
     this.afterLostLead = afterLostLead;
     this.copyAge = copyAge;
-    this.maxGracePeriod = maxGracePeriod;
+    this.patience = patience;
     this.address = address;
   }
 
   /**
    * The defaults: return to standby after losing leadership, a maximum copy age of 5 seconds, and a
-   * grace period of at most 5 seconds.
+   * patience of 5 seconds.
    *
    * @param registrar the options to lead with. The master's id must be unique to the process, and
    *     its address is where clients are redirected to. With a witness, an empty or rolled-back
@@ -45,13 +45,13 @@ public final class LeaderOptions {
         registrar,
         AfterLostLead.STANDBY,
         ElectorSettings.COPY_AGE,
-        ElectorSettings.MAX_GRACE_PERIOD,
+        ElectorSettings.DEFAULT_PATIENCE,
         address);
   }
 
   /** What this master does after losing leadership. */
   public LeaderOptions afterLostLead(AfterLostLead choice) {
-    return new LeaderOptions(registrar, choice, copyAge, maxGracePeriod, address);
+    return new LeaderOptions(registrar, choice, copyAge, patience, address);
   }
 
   /** The maximum age of a standby's copy of the records; zero or more. */
@@ -60,15 +60,16 @@ public final class LeaderOptions {
         registrar,
         afterLostLead,
         ElectorSettings.notNegative(most, "copy's age"),
-        maxGracePeriod,
+        patience,
         address);
   }
 
   /**
-   * The upper bound of the lease's grace period on busy machines; zero or more. The period is ten
-   * times this master's longest recent scheduling delay, so it is negligible on an idle machine. A
-   * leader whose lease expires keeps leading for that long while it tries to regain it. If the
-   * period is a second or more, a standby waits as long for a silent leader. Fencing is unaffected.
+   * Bounds the time in which a leader on a busy machine may regain its lease; zero or more. That
+   * time is ten times this master's longest recent scheduling delay, so it is negligible on an idle
+   * machine. A leader whose lease expires keeps leading for that long while it tries to regain it.
+   * If the time is a second or more, a standby waits as long for a silent leader. Fencing is
+   * unaffected.
    */
   public LeaderOptions patience(Duration most) {
     return new LeaderOptions(
@@ -80,11 +81,11 @@ public final class LeaderOptions {
    * elector before its server has a port.
    */
   public LeaderOptions awaiting(CompletableFuture<String> listening) {
-    return new LeaderOptions(registrar, afterLostLead, copyAge, maxGracePeriod, listening);
+    return new LeaderOptions(registrar, afterLostLead, copyAge, patience, listening);
   }
 
   ElectorSettings settings() {
     return new ElectorSettings(
-        registrar, afterLostLead, copyAge, maxGracePeriod, address, false, Optional.empty());
+        registrar, afterLostLead, copyAge, patience, address, false, Optional.empty());
   }
 }

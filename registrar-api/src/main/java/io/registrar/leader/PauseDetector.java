@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Measures scheduling delays, which can cost a master its lease on a busy machine, and derives the
- * grace period for regaining it. The timer measures; any thread may read.
+ * time allowed for regaining it. The timer measures; any thread may read.
  */
 final class PauseDetector {
   private static final long PERIOD_NANOS = CallWatcher.PERIOD.toNanos();
@@ -35,11 +35,12 @@ final class PauseDetector {
   }
 
   /**
-   * The grace period: negligible on an idle machine, and capped at {@code most}.
+   * How long a leader may try to regain its lease: negligible on an idle machine, and capped at
+   * {@code most}.
    *
    * @param now the current time, which reveals whether the measuring thread is itself overdue
    */
-  synchronized Duration gracePeriod(Duration most, long now) {
+  synchronized Duration timeToRegain(Duration most, long now) {
     double worst = Math.max(longest, now - last - PERIOD_NANOS);
     if (worst > STOPPED_NANOS) {
       return Duration.ZERO;

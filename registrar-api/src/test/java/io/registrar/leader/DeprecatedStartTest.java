@@ -76,7 +76,7 @@ class DeprecatedStartTest {
             .settings();
 
     assertThat(settings.address()).isSameAs(address);
-    assertThat(settings.maxGracePeriod()).hasSeconds(2);
+    assertThat(settings.patience()).hasSeconds(2);
     assertThat(settings.copyAge()).hasSeconds(1);
     assertThat(settings.afterLostLead()).isEqualTo(AfterLostLead.EXIT);
   }

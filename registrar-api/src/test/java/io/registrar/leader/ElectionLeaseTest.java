@@ -26,22 +26,22 @@ class ElectionLeaseTest {
   private final SharedMemory memory = new SharedMemory();
 
   @Test
-  void gracePeriodGrowsWithDelaysUpToABound() {
-    assertThat(gracePeriod(0)).isZero();
-    assertThat(gracePeriod(40)).isEqualTo(Duration.ofMillis(400));
-    assertThat(gracePeriod(900)).isEqualTo(MOST);
-    assertThat(gracePeriod(20_000)).as("it was stopped").isZero();
+  void timeToRegainGrowsWithDelaysUpToABound() {
+    assertThat(timeToRegain(0)).isZero();
+    assertThat(timeToRegain(40)).isEqualTo(Duration.ofMillis(400));
+    assertThat(timeToRegain(900)).isEqualTo(MOST);
+    assertThat(timeToRegain(20_000)).as("it was stopped").isZero();
     PauseDetector fading = new PauseDetector(0);
     fading.woken(nanos(140));
     for (int quiet = 1; quiet < 1_000; quiet++) {
       fading.woken(nanos(140 + 100 * quiet));
     }
-    assertThat(fading.gracePeriod(MOST, nanos(100_040))).isLessThan(Duration.ofMillis(1));
+    assertThat(fading.timeToRegain(MOST, nanos(100_040))).isLessThan(Duration.ofMillis(1));
   }
 
   @Test
-  void pausedProcessGetsNoGracePeriod() {
-    assertThat(new PauseDetector(0).gracePeriod(MOST, nanos(20_000))).isZero();
+  void pausedProcessGetsNoTimeToRegain() {
+    assertThat(new PauseDetector(0).timeToRegain(MOST, nanos(20_000))).isZero();
   }
 
   @Test
@@ -125,10 +125,10 @@ class ElectionLeaseTest {
     return memory.open().election();
   }
 
-  private static Duration gracePeriod(long lateMillis) {
+  private static Duration timeToRegain(long lateMillis) {
     PauseDetector pauseDetector = new PauseDetector(0);
     pauseDetector.woken(nanos(100 + lateMillis));
-    return pauseDetector.gracePeriod(MOST, nanos(100 + lateMillis));
+    return pauseDetector.timeToRegain(MOST, nanos(100 + lateMillis));
   }
 
   private static long nanos(long millis) {

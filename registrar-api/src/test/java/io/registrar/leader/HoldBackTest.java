@@ -33,7 +33,9 @@ class HoldBackTest {
     for (int millis = 1_500; millis < 5_000; millis += 500) {
       busyAt(millis);
     }
-    assertThat(holdBack.applies(busyAt(5_000))).as("the grace period is over").isFalse();
+    assertThat(holdBack.applies(busyAt(5_000)))
+        .as("the time to regain the lease is over")
+        .isFalse();
   }
 
   @Test

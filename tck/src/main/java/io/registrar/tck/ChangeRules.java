@@ -175,7 +175,7 @@ interface ChangeRules extends RuleGroup {
     try (ChangeFeed beyond = underTest().beside(storage).changes(2)) {
       for (int n = 2; n <= 4; n++) {
         long current = replay.version();
-        ChangeEvent told = beyond.next(Deadline.scaled(OutcomeRules.GRACE));
+        ChangeEvent told = beyond.next(Deadline.scaled(OutcomeRules.MARGIN));
         Assertions.assertTrue(
             told instanceof ChangeEvent.StartFromSnapshot from && from.oldestVersion() <= current,
             () -> "after a version beyond " + current + " was told: " + told);

@@ -57,7 +57,7 @@ interface CutOffRules extends RuleGroup {
         return true;
       }
       try (ElectedCandidate next = won.get()) {
-        long millis = lease.plus(Deadline.scaled(OutcomeRules.GRACE)).toMillis();
+        long millis = lease.plus(Deadline.scaled(OutcomeRules.MARGIN)).toMillis();
         String ended = TargetProcess.tell(child, "await-end " + millis, "ended ");
         TooLate.unless(
             ended.equals("ended true"),

@@ -73,7 +73,7 @@ interface MergedChangeRules extends RuleGroup {
     StorageSession session = RegistryUnderTest.lead(storage);
     try (ChangeFeed beyond = ((MergedChanges) own).mergedChanges(replay.version() + 1)) {
       for (Batch batch : ReplayRules.small(3)) {
-        ChangeEvent told = next(beyond, Deadline.scaled(OutcomeRules.GRACE));
+        ChangeEvent told = next(beyond, Deadline.scaled(OutcomeRules.MARGIN));
         Assertions.assertInstanceOf(ChangeEvent.StartFromSnapshot.class, told, "from beyond");
         replay.commit(session, batch);
       }
@@ -98,7 +98,7 @@ interface MergedChangeRules extends RuleGroup {
         OutcomeRules.mustBeInTime("next", brief, began);
         Assertions.assertTrue(System.nanoTime() - began > brief.toNanos() / 2, "next did not wait");
         Future<ChangeEvent> waiting =
-            workers.start(() -> next(feed, Deadline.scaled(OutcomeRules.GRACE).multipliedBy(2)));
+            workers.start(() -> next(feed, Deadline.scaled(OutcomeRules.MARGIN).multipliedBy(2)));
         // The delay lets the wait begin; the verdict on a correct feed does not depend on it.
         LockSupport.parkNanos(brief.toNanos() / 2);
         RegistryUnderTest.commit(session, Samples.put("a", "value " + n));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Assertions;
 /** Rules 5.1 to 5.4: a failed call reports its outcome accurately and in time. */
 interface OutcomeRules extends RuleGroup {
   /** How long a call may overrun its timeout on a busy machine. */
-  Duration GRACE = Duration.ofSeconds(5);
+  Duration MARGIN = Duration.ofSeconds(5);
 
   /** How much later a batch of unknown outcome may arrive and still be detected. */
   Duration STRAGGLES = Duration.ofMillis(400);
@@ -253,7 +253,7 @@ interface OutcomeRules extends RuleGroup {
   static void mustBeInTime(String what, Duration timeout, long began) {
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     TooLate.unless(
-        took.compareTo(timeout.plus(Deadline.scaled(GRACE))) < 0,
+        took.compareTo(timeout.plus(Deadline.scaled(MARGIN))) < 0,
         () -> what + " took " + took + " with a timeout of " + timeout);
   }
 }

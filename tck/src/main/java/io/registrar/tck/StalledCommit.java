@@ -23,7 +23,7 @@ final class StalledCommit {
     MachineLoad load = MachineLoad.watch();
     try (Workers workers = new Workers()) {
       Future<Outcome> told = workers.start(commit);
-      Duration limit = timeout.plus(Deadline.scaled(OutcomeRules.GRACE));
+      Duration limit = timeout.plus(Deadline.scaled(OutcomeRules.MARGIN));
       if (!endsWithin(told, limit)
           && (load.starvation().isEmpty() || !endsWithin(told, Deadline.scaled(NEVER)))) {
         throw new Finding(

@@ -36,16 +36,16 @@ public record Pace(Duration election, Duration heartbeat) {
   /** The protocol intervals in ticks. */
   public Timing timing() {
     int whole = ticks(election);
-    int grace = whole / 4;
+    int driftMargin = whole / 4;
     // A lost message is sent again soon, however long an election may take.
     int retry = Math.max(2, Math.min(whole / 6, ticks(Duration.ofSeconds(1))));
-    int lease = whole - grace;
+    int lease = whole - driftMargin;
     int backoff = retry;
     int status = ticks(Duration.ofMillis(500));
     int silence = ticks(Duration.ofSeconds(3).plus(election));
     int feedSilence = ticks(Duration.ofSeconds(60));
     return new Timing(
-        TICKS_A_HEARTBEAT, lease, grace, retry, backoff, status, silence, feedSilence);
+        TICKS_A_HEARTBEAT, lease, driftMargin, retry, backoff, status, silence, feedSilence);
   }
 
   private int ticks(Duration length) {

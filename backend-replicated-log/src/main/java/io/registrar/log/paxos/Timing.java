@@ -6,8 +6,8 @@ package io.registrar.log.paxos;
  *
  * @param heartbeat the interval between heartbeats of the coordinator (Paxos leader)
  * @param lease the coordinator's lease duration, from when it sent the heartbeat
- * @param grace how much longer a member refuses campaigns, from when it received the heartbeat;
- *     this tolerates clock drift of {@code grace / (lease + grace)}
+ * @param grace the margin for clock drift: how much longer a member refuses campaigns, from when it
+ *     received the heartbeat; this tolerates a drift of {@code grace / (lease + grace)}
  * @param retry the delay before an unanswered message is resent
  * @param backoff the minimum delay before a deposed coordinator retries; randomized up to twice
  *     this

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The kinds of round. After each, the cluster must settle, and its history is checked. */
 enum Round {
-  /** An {@link TriggeredFault} alone, because other faults and the operator would spoil most. */
+  /** A {@link TriggeredFault} alone, because other faults and the operator would spoil most. */
   SKIRMISH,
   /** Many short faults. */
   HAIL,

@@ -14,9 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Carries out an {@link TriggeredFault}: prepares the ground, waits for the moment, and strikes.
- */
+/** Carries out a {@link TriggeredFault}: prepares the ground, waits for the moment, and strikes. */
 final class Trapper {
   /** For current reads to meet the delay, while the cluster is otherwise sound. */
   private static final int PRELUDE_MILLIS = 2_000;

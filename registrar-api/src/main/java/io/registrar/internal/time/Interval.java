@@ -1,7 +1,7 @@
 package io.registrar.internal.time;
 
 /**
- * A interval of time for which a master has led, as its monotonic clock measured it. Every stamp
+ * An interval of time for which a master has led, as its monotonic clock measured it. Every stamp
  * that was issued {@code n} milliseconds into it is {@code from + n} or later. A stored format:
  * never rename a component.
  *

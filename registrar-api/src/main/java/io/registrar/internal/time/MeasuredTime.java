@@ -23,7 +23,7 @@ record MeasuredTime(List<Kept> intervals, long earlier, long openedAt) {
   private static final long NEGLIGIBLE_MILLIS = 100;
 
   /**
-   * A interval, which may be several merged ones.
+   * An interval, which may be several merged ones.
    *
    * @param highestFrom what {@code from} would be if it had to hold only for the part with the
    *     highest stamps. The difference from the real one is the most that merging has lost
@@ -110,7 +110,7 @@ record MeasuredTime(List<Kept> intervals, long earlier, long openedAt) {
   }
 
   /**
-   * Trusts each interval whose stamps are shown not to have been behind. A interval that began
+   * Trusts each interval whose stamps are shown not to have been behind. An interval that began
    * {@code age} ago was right if its first stamp, plus that age, is the time now. Unmeasured time
    * makes it look behind, and so leaves it in doubt.
    *

@@ -41,7 +41,7 @@ final class HistoryRun {
   private static final int CALLS_BEFORE_THE_KILL = 100;
   private static final Duration CALL = Duration.ofSeconds(20);
   private static final Duration CHILD = Duration.ofMinutes(3);
-  private static final Duration GRACE = Duration.ofSeconds(5);
+  private static final Duration MARGIN = Duration.ofSeconds(5);
   private static final int SHOWN = 5;
 
   private final StorageTarget target;
@@ -102,7 +102,7 @@ final class HistoryRun {
     }
     State after = fence();
     List<Violation> wrong =
-        HistoryCheck.of(new History(before, made, after), Deadline.scaled(CALL.plus(GRACE)));
+        HistoryCheck.of(new History(before, made, after), Deadline.scaled(CALL.plus(MARGIN)));
     if (!wrong.isEmpty()) {
       boolean onlyLate = wrong.stream().allMatch(violation -> violation.rule().equals("H11"));
       String words =

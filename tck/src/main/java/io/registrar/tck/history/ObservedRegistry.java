@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  */
 public final class ObservedRegistry {
   /** How much longer than its timeout a call may take on a busy machine. */
-  public static final Duration GRACE = Deadline.scaled(Duration.ofSeconds(5));
+  public static final Duration MARGIN = Deadline.scaled(Duration.ofSeconds(5));
 
   /** Why this thread's latest call had no answer, for the message of {@link #patiently}. */
   private static final ThreadLocal<StorageException> LATEST_FAILURE = new ThreadLocal<>();
@@ -236,7 +236,7 @@ public final class ObservedRegistry {
   void mustBeInTime(String rule, String what, Duration timeout, MachineLoad began) {
     CallTime time = began.timeOf(what, timeout);
     longest.merge(what, time.took(), (one, other) -> one.compareTo(other) > 0 ? one : other);
-    if (time.took().compareTo(timeout.plus(GRACE)) > 0) {
+    if (time.took().compareTo(timeout.plus(MARGIN)) > 0) {
       AssertionError late = broken(rule, time.toString());
       late.initCause(new TooLate(time));
       throw late;

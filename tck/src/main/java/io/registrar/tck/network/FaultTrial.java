@@ -94,7 +94,8 @@ final class FaultTrial {
 
   private Passed playThrough() throws Exception {
     if (!script.prepare()) {
-      // What it was told in the place of "unknown" may have been untrue.
+      // The start state did not come about, as when a commit that was to be left in doubt got a
+      // definite answer. That answer may have been untrue, so the registry is still verified.
       stage.land();
       start(script::verify).mustEnd("a call after the fault");
       return new Passed(Result.UNPREPARED, 0);
@@ -113,7 +114,7 @@ final class FaultTrial {
     if (!combination.exchange().equals(Exchange.BETWEEN)) {
       // A call that waits for the network beyond this is late, and its own timing says so.
       call.endsWithin(
-          script.timeout().plus(ObservedRegistry.GRACE).plus(TrialScript.SHORT_TIMEOUT));
+          script.timeout().plus(ObservedRegistry.MARGIN).plus(TrialScript.SHORT_TIMEOUT));
     }
     other.endsWithin(outage ? script.longestPause() : Duration.ZERO);
     proxy.heal();

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** One connection through an {@link FaultProxy}, with a thread for each direction. */
+/** One connection through a {@link FaultProxy}, with a thread for each direction. */
 final class FaultyLink {
   /** A request is taken as whole when its client has been quiet for this long. */
   private static final int WHOLE_MILLIS = 25;

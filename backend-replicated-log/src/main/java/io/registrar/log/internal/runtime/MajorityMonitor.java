@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class MajorityMonitor implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(MajorityMonitor.class);
 
-  /** A grace period, so that masters started one after another log no warning. */
+  /** The delay of the first warning, so that masters started one after another log none. */
   static final Duration FIRST = Duration.ofSeconds(10);
 
   private static final long REPEAT_NANOS = Duration.ofSeconds(30).toNanos();

@@ -14,5 +14,5 @@ public record CurrentRead(String master, long began, Duration took, Optional<Sta
   public static final Duration LIMIT = Duration.ofSeconds(2);
 
   /** For a thread to get a processor. Far less than any timeout of a storage. */
-  static final Duration GRACE = Duration.ofSeconds(1);
+  static final Duration MARGIN = Duration.ofSeconds(1);
 }

@@ -24,7 +24,7 @@ final class CurrentReadRules {
   }
 
   void check(CurrentRead read) {
-    if (read.took().compareTo(CurrentRead.LIMIT.plus(CurrentRead.GRACE)) > 0) {
+    if (read.took().compareTo(CurrentRead.LIMIT.plus(CurrentRead.MARGIN)) > 0) {
       throw new Violation("a current read outlasted its time limit of " + CurrentRead.LIMIT, read);
     }
     Map.Entry<Long, Call> before = furthest.lowerEntry(read.began());

@@ -16,7 +16,7 @@ public final class DeposedLeaders {
   /** The elector's default. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private static final Duration GRACE = Duration.ofSeconds(3);
+  private static final Duration MARGIN = Duration.ofSeconds(3);
 
   private final long limit;
   private final Consumer<Violation> violations;
@@ -35,7 +35,7 @@ public final class DeposedLeaders {
   }
 
   public DeposedLeaders(Duration lease, Consumer<Violation> violations) {
-    limit = TimeUnit.MICROSECONDS.convert(lease.plus(PATIENCE).plus(GRACE));
+    limit = TimeUnit.MICROSECONDS.convert(lease.plus(PATIENCE).plus(MARGIN));
     this.violations = violations;
   }
 

@@ -14,7 +14,7 @@ class DeposedLeadersTest {
   private final DeposedLeaders rule = new DeposedLeaders(Duration.ofSeconds(1), violations::add);
 
   @Test
-  void aDeposedMasterHasItsLeaseThePatienceAndAGrace() {
+  void aDeposedMasterHasItsLeaseThePatienceAndAMargin() {
     rule.begins("old", 0);
     rule.acknowledged("new", SECOND, 2 * SECOND);
 

@@ -31,7 +31,7 @@ import org.springframework.util.unit.DataSize;
  * @param auditSize How much the history keeps; 4MB by default.
  * @param decisionsKept How long the history keeps decisions at least; 90d by default.
  * @param copyAge The age at which a standby's copy is read again; 5s by default.
- * @param patience The longest grace for a lease on a busy machine; 5s by default.
+ * @param patience The longest time to regain a lease on a busy machine; 5s by default.
  * @param afterLostLead Whether a deposed leader stands by again, as by default, or ends.
  * @param crashDetection HOST:PORT of a port by which standbys notice this instance's crash at once,
  *     on jdbc and zookeeper; off by default.
