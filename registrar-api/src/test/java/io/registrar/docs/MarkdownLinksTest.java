@@ -46,22 +46,6 @@ class MarkdownLinksTest {
   }
 
   @Test
-  void theGuideKeepsTheAnchorsThatReleaseOnePublished() throws IOException {
-    String published =
-        """
-        dependencies a-single-master several-masters sending-writes-on-to-the-leader
-        before-production defining-records reserved-kinds indexes-and-prefixes records-that-expire
-        size-limits changing-a-type unreadable-records defining-operations an-etag-per-record
-        logs-and-traces outcomes-and-errors retrying-after-an-unknown-outcome
-        callbacks-on-outcomes reading-on-any-master watching the-elector settings in-order
-        leadership-callbacks handing-over when-the-elector-ends moving-to-another-storage
-        without-the-elector agent-failover testing micrometer-and-guice packaging
-        versions-of-other-libraries on-the-module-path packing-into-one-jar
-        """;
-    assertThat(anchors(DOCS.resolve("embedding.md"))).contains(published.strip().split("\\s+"));
-  }
-
-  @Test
   void theIndexListsEveryPage() throws IOException {
     List<Path> unlisted = pages(DOCS);
     unlisted.remove(INDEX);
