@@ -5,9 +5,14 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A thread that repeats a probe until it is stopped. */
 final class Periodic {
+  private static final Logger LOG = LoggerFactory.getLogger(Periodic.class);
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+
   private final CountDownLatch ended = new CountDownLatch(1);
 
   /**
@@ -21,10 +26,19 @@ final class Periodic {
     try {
       Duration pause = first;
       while (!ended.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-        pause = probe.get();
+        pause = runOnce(probe);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private static Duration runOnce(Supplier<Duration> probe) {
+    try {
+      return probe.get();
+    } catch (RuntimeException e) {
+      LOG.warn("a periodic check of the database has failed, and will be repeated", e);
+      return AFTER_FAILURE;
     }
   }
 
