@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostSearch {
   /** How long to wait for a newer primary once the known one has answered. */
-  private static final Duration SUCCESSOR_GRACE = Duration.ofMillis(250);
+  private static final Duration SUCCESSOR_WAIT = Duration.ofMillis(250);
 
   /** How long to wait for the primary once another server looks promoted. */
-  private static final Duration PRIMARY_GRACE = Duration.ofSeconds(2);
+  private static final Duration PRIMARY_WAIT = Duration.ofSeconds(2);
 
   private final List<DatabaseAddress> hosts;
   private final HostConnector hostConnector;
@@ -77,9 +77,9 @@ final class HostSearch {
       HostConnector.Login primary = answer.primary();
       if (primary != null && system.isGuarding()) {
         if (primary.server().unclaimed()) {
-          waitUntil = waitUntil.atMost(PRIMARY_GRACE).atMost(deadline.left().dividedBy(2));
+          waitUntil = waitUntil.atMost(PRIMARY_WAIT).atMost(deadline.left().dividedBy(2));
         } else if (system.isKnown(primary.server())) {
-          waitUntil = waitUntil.atMost(SUCCESSOR_GRACE).atMost(deadline.left().dividedBy(2));
+          waitUntil = waitUntil.atMost(SUCCESSOR_WAIT).atMost(deadline.left().dividedBy(2));
         }
       }
     }

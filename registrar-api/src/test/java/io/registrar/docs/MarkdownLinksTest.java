@@ -26,8 +26,6 @@ class MarkdownLinksTest {
   private static final Pattern LINK =
       Pattern.compile("(?m)(?:\\]\\(|^\\[[^\\]]+\\]: +)(?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)");
 
-  private static final Pattern EXPLICIT_ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
-
   private record Link(Path page, Path target, String anchor) {}
 
   @Test
@@ -100,7 +98,6 @@ class MarkdownLinksTest {
         anchor = slug + "-" + repeat;
       }
     }
-    EXPLICIT_ANCHOR.matcher(prose(page)).results().forEach(it -> anchors.add(it.group(1)));
     return anchors;
   }
 

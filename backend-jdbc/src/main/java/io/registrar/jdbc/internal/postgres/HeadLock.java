@@ -26,17 +26,17 @@ import org.slf4j.LoggerFactory;
 final class HeadLock implements Dialect.HeadLockMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(HeadLock.class);
 
-  /** The grace period for a backend that waits for its client, and the polling interval. */
-  private static final Duration IDLE_GRACE = Duration.ofMillis(200);
+  /** How long to wait for a backend that waits for its client, and the polling interval. */
+  private static final Duration IDLE_WAIT = Duration.ofMillis(200);
 
   /**
-   * The grace period for a busy backend that blocks a takeover or commit resolution. Also the delay
+   * How long to wait for a busy backend that blocks a takeover or commit resolution. Also the delay
    * before a blocker that is not terminated is logged.
    */
-  private static final Duration BUSY_GRACE = Duration.ofSeconds(2);
+  private static final Duration BUSY_WAIT = Duration.ofSeconds(2);
 
-  /** The grace period when a commit is blocked: effectively unlimited, as it need not fence. */
-  private static final Duration UNLIMITED_GRACE = Duration.ofDays(1);
+  /** How long to wait when a commit is blocked: effectively unlimited, as it need not fence. */
+  private static final Duration UNLIMITED_WAIT = Duration.ofDays(1);
 
   /** The timeout of one poll, so that a dead connection does not use up the whole wait. */
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
@@ -51,13 +51,13 @@ final class HeadLock implements Dialect.HeadLockMonitor {
 
   @Override
   public Watchdog.Guard watch(BoundedConnection waiting, Deadline deadline) throws SQLException {
-    return watch(waiting, deadline, BUSY_GRACE);
+    return watch(waiting, deadline, BUSY_WAIT);
   }
 
   @Override
   public Watchdog.Guard watchCommit(BoundedConnection waiting, Deadline deadline)
       throws SQLException {
-    return watch(waiting, deadline, UNLIMITED_GRACE);
+    return watch(waiting, deadline, UNLIMITED_WAIT);
   }
 
   private Watchdog.Guard watch(BoundedConnection waiting, Deadline deadline, Duration work)
@@ -66,7 +66,7 @@ final class HeadLock implements Dialect.HeadLockMonitor {
     CountDownLatch done = new CountDownLatch(1);
     Watchdog.Guard start =
         watchdog.after(
-            deadline.atMost(IDLE_GRACE),
+            deadline.atMost(IDLE_WAIT),
             () ->
                 Daemons.start(
                     "registrar-jdbc-head-lock",
@@ -78,7 +78,7 @@ final class HeadLock implements Dialect.HeadLockMonitor {
   }
 
   private void terminateBlockers(int pid, Deadline deadline, Deadline work, CountDownLatch done) {
-    Deadline logAfter = Deadline.after(BUSY_GRACE);
+    Deadline logAfter = Deadline.after(BUSY_WAIT);
     Set<String> logged = new HashSet<>();
     try {
       do {
@@ -95,7 +95,7 @@ final class HeadLock implements Dialect.HeadLockMonitor {
                 SqlFailures.reason(e));
           }
         }
-      } while (!done.await(IDLE_GRACE.toMillis(), TimeUnit.MILLISECONDS) && !deadline.hasPassed());
+      } while (!done.await(IDLE_WAIT.toMillis(), TimeUnit.MILLISECONDS) && !deadline.hasPassed());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
