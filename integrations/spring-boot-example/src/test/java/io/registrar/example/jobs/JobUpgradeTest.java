@@ -24,14 +24,17 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three instances of release 1.1.0 are replaced by today's and then by 1.1.0's again, one at a time
+ * Three instances of release 1.2.0 are replaced by today's and then by 1.2.0's again, one at a time
  * and the leader last, while keyed requests are repeated and records expire. {@code
- * -Dregistrar.release=3c81d95} takes 1.0.0 instead.
+ * -Dregistrar.release=COMMIT} takes an earlier release instead.
  */
 @Tag("full")
 class JobUpgradeTest {
-  private static final boolean FIRST = "3c81d95".equals(System.getProperty("registrar.release"));
-  private static final String OLD = FIRST ? "1.0.0" : "1.1.0";
+  private static final Map<String, String> VERSIONS =
+      Map.of("3c81d95", "1.0.0", "f1aa403", "1.1.0", "d96520c", "1.2.0");
+  private static final String COMMIT = System.getProperty("registrar.release", "d96520c");
+  private static final String OLD = VERSIONS.get(COMMIT);
+  private static final boolean FIRST = "1.0.0".equals(OLD);
   private static final String NEW = "today";
   private static final String LOCKS = "registrar-lock";
   private static final List<String> NEW_KINDS =
@@ -53,11 +56,12 @@ class JobUpgradeTest {
 
   @BeforeAll
   static void buildTheRelease() throws Exception {
+    assertThat(VERSIONS).as("the commits that -Dregistrar.release takes").containsKey(COMMIT);
     String module = "integrations/spring-boot-example";
     oldJar =
         ReleaseCheckout.built(
                 Path.of("../.."),
-                FIRST ? "3c81d95" : "f1aa403",
+                COMMIT,
                 built,
                 "-Pintegrations,unchecked",
                 "-pl",
@@ -109,7 +113,7 @@ class JobUpgradeTest {
         Map<String, JsonNode> left = stored(1);
         awaitExpiryUnder(OLD);
         traffic.finish();
-        if (FIRST) { // 1.1.0 writes these kinds itself
+        if (FIRST) { // later releases write these kinds themselves
           assertThat(left.keySet()).as("the kinds that 1.0.0 has kept").containsAll(newKinds);
           for (int instance : INSTANCES) {
             assertThat(stored(instance)).as("what only later releases write").isEqualTo(left);
