@@ -72,7 +72,9 @@ public class LeaderElector implements AutoCloseable {
    *
    * @param storage the name of one on the class path: {@code replicated_log}, {@code jdbc}, {@code
    *     zookeeper}, {@code leveldb}, {@code in_memory} or a third party's
-   * @param workDirectory this instance's own, on a disk that lasts; it is created if need be
+   * @param workDirectory this instance's own; it is created if need be. The log and LevelDB keep
+   *     the records there, so they need a disk that lasts. On other storages, a master that loses
+   *     the directory loses its witness.
    * @param options the storage's, by name, such as {@code log_members} or {@code log-members}
    */
   public static ElectorBuilder on(String storage, Path workDirectory, Map<String, String> options) {
