@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,8 @@ class TermEndingTest {
     Ending first = new Ending(slow);
     CompletableFuture<Boolean> firstHadStopped = new CompletableFuture<>();
     try (LeaderElector leader = start(memory, "first" + way + slow, first)) {
-      Registrar term = leader.awaitLead(LifeCycle.LONG);
+      // awaitLead may return earlier, and a term that ends by then never calls its listener.
+      Registrar term = first.own.get(LifeCycle.LONG.toSeconds(), TimeUnit.SECONDS);
       term.applyAndWait(new AdmitAgent("agent", new AgentInfo("host", 1, Map.of(), Map.of())));
       term.applyAndWait(
           edit -> {
@@ -154,11 +156,11 @@ class TermEndingTest {
   }
 
   private static final class Ending implements LeaderListener, FailoverListener {
+    final CompletableFuture<Registrar> own = new CompletableFuture<>();
     final CountDownLatch fails = new CountDownLatch(1);
     final CompletableFuture<Agent> marked = new CompletableFuture<>();
     volatile boolean stopped;
     private final Step slow;
-    private Registrar own;
 
     Ending(Step slow) {
       this.slow = slow;
@@ -166,7 +168,7 @@ class TermEndingTest {
 
     @Override
     public void startLeading(Registrar registrar) throws InterruptedException {
-      own = registrar;
+      own.complete(registrar);
       try {
         fails.await();
       } catch (InterruptedException e) {
@@ -184,7 +186,7 @@ class TermEndingTest {
 
     private void linger(boolean isSlow) {
       if (isSlow) {
-        trackAgents(own);
+        trackAgents(own.join());
         Uninterruptibly.await(Deadline.after(SLOW), new CountDownLatch(1)::await);
       }
     }
