@@ -37,22 +37,23 @@
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
+      <!-- Later ones need Netty 4.2, and SOFAJRaft is built for 4.1. -->
       <version>0.8.5</version>
     </dependency>
     <dependency>
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
-      <version>1.3.14</version>
+      <version>1.3.15</version>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-      <version>3.25.5</version>
+      <version>3.25.9</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-all</artifactId>
-      <version>4.1.118.Final</version>
+      <version>${netty.version}</version>
     </dependency>
   </dependencies>
 
