@@ -60,13 +60,7 @@ class JobUpgradeTest {
     String module = "integrations/spring-boot-example";
     oldJar =
         ReleaseCheckout.built(
-                Path.of("../.."),
-                COMMIT,
-                built,
-                "-Pintegrations,unchecked",
-                "-pl",
-                module,
-                "-am")
+                Path.of("../.."), COMMIT, built, "-Pintegrations,unchecked", "-pl", module, "-am")
             .resolve(module + "/target/registrar-spring-boot-example-" + OLD + "-app.jar");
     assertThat(oldJar).exists();
   }
