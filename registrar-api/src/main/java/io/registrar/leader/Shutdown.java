@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -50,7 +51,13 @@ final class Shutdown {
   void awaitHolds(TermEnding ending) {
     Duration before = spent();
     long begun = System.nanoTime();
-    ending.awaitHolds().join();
+    CompletableFuture<Boolean> holds = ending.awaitHolds();
+    CountDownLatch ended = new CountDownLatch(1);
+    holds.thenRun(ended::countDown);
+    // The future's own timeout never comes if this is the thread that serves such timeouts.
+    if (!Uninterruptibly.await(Deadline.after(TermEnding.FOR_HOLDS), ended::await)) {
+      holds.complete(false);
+    }
     Duration waited = Duration.ofNanos(System.nanoTime() - begun);
     synchronized (this) {
       held = longer(held, waited);
