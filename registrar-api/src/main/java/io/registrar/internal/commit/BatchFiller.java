@@ -95,6 +95,8 @@ final class BatchFiller {
     while (room && commit.isRunning()) {
       if (pending.operations() > 0) {
         room = pending.moveFirst(next, clock, slot);
+      } else if (inFlight.taken().size() < LARGE) {
+        room = false; // it has ended early to be answered soon, and a newcomer may be slow too
       } else if (!pending.dequeueOperation(inFlight.taken().size() + next.taken().size())) {
         commit.pause();
       }
