@@ -210,7 +210,7 @@ public final class RegistrarOptions {
      * Ends the registrar once one call of the application's code has not returned for this long, so
      * that another master can lead. That covers operations with their codecs and index functions,
      * the observer, callbacks on outcomes, stamp functions and the calls of a takeover. More than
-     * zero; by default there is no limit.
+     * zero, and less than a second counts as a second; by default there is no limit.
      *
      * <p>Operations that were not yet sent to the storage then fail with {@link
      * RegistrarEndedException}, and never take effect. The stuck thread is not interrupted. With a

@@ -17,6 +17,9 @@ public enum CallVerdict {
   /** A call is blocked once it has exceeded its own timeout, if it has one, by this much. */
   public static final Duration BLOCKED_AFTER = Duration.ofSeconds(5);
 
+  /** No limit is shorter, or a pause of the process could make a quick call exceed it. */
+  private static final Duration ALWAYS_FINE = Duration.ofSeconds(1);
+
   /** A standby makes no such calls, so it is not harmed by one that is stuck since a term. */
   private static final Set<Place> ONLY_IN_A_TERM =
       Set.of(Place.OPERATION, Place.CALLBACK, Place.STAMP, Place.FAILOVER_LISTENER);
@@ -41,6 +44,9 @@ public enum CallVerdict {
   }
 
   static CallVerdict of(ForeignCall call, Need need, Stage stage, Limits limits) {
+    if (!call.hasLasted(ALWAYS_FINE)) {
+      return FINE;
+    }
     boolean blocked =
         call.reported() || call.lasted().minus(BLOCKED_AFTER).compareTo(call.allowed()) >= 0;
     boolean atLimit =

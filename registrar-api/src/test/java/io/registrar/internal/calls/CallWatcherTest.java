@@ -3,6 +3,7 @@ package io.registrar.internal.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,22 @@ class CallWatcherTest {
         look(11, 100);
         assertThat(slot.lastedMillis()).isEqualTo(1_000);
       }
+    }
+  }
+
+  @Test
+  void aLimitBelowASecondCountsAsASecond() {
+    Duration brief = Duration.ofMillis(300);
+    var limits = new CallVerdict.Limits(brief, Optional.of(brief));
+    CallWatcher watcher = new CallWatcher(limits, () -> CallVerdict.Stage.TERM);
+    try (CallSlot slot = new ForeignCalls(watcher).awaitedSlot()) {
+      slot.enter(Place.OPERATION);
+      watcher.look(0);
+      watcher.look(TimeUnit.SECONDS.toNanos(60)); // a pause, which counts as half a second
+      assertThat(slot.overdue()).isNull();
+      assertThat(watcher.outOfOrder()).isEmpty();
+      watcher.look(TimeUnit.MILLISECONDS.toNanos(60_500));
+      assertThat(slot.overdue()).isNotNull();
     }
   }
 
