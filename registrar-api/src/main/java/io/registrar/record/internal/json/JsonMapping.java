@@ -102,10 +102,10 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
         JsonMapper.builder(factory)
             .addModule(new JavaTimeModule())
             .addModule(new Jdk8Module())
+            .addModule(LossyReads.module(!modules.isEmpty())) // first, so that it wraps last
             .addModules(modules) // before our checks and settings, because the later one wins
             .addModule(new StorableText())
             .addModule(FieldAliases.reading())
-            .addModule(LossyReads.module())
             .defaultPropertyInclusion(
                 JsonInclude.Value.construct(
                     JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))

@@ -1,5 +1,6 @@
 package io.registrar.record.internal.json;
 
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
@@ -11,7 +12,9 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.std.ContainerDeserializerBase;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.ArrayType;
@@ -30,14 +33,23 @@ import org.jspecify.annotations.Nullable;
 final class LossyReads {
   private LossyReads() {}
 
-  static SimpleModule module() {
+  /**
+   * @param ownModules whether the embedder has added modules, which may write a time in any form
+   */
+  static SimpleModule module(boolean ownModules) {
     SimpleModule module = new SimpleModule("lossy reads noted");
-    module.setDeserializerModifier(new Modifier());
+    module.setDeserializerModifier(new Modifier(ownModules));
     return module;
   }
 
   private static final class Modifier extends BeanDeserializerModifier {
     private static final long serialVersionUID = 1L;
+
+    private final boolean ownModules;
+
+    Modifier(boolean ownModules) {
+      this.ownModules = ownModules;
+    }
 
     @Override
     public JsonDeserializer<?> modifyDeserializer(
@@ -73,9 +85,10 @@ final class LossyReads {
     }
 
     /** An embedder's deserializer converts on purpose, and so does an enum's default constant. */
-    private static JsonDeserializer<?> noting(JavaType type, JsonDeserializer<?> usual) {
+    private JsonDeserializer<?> noting(JavaType type, JsonDeserializer<?> usual) {
+      Narrowing narrowing = Narrowing.to(type.getRawClass());
       boolean mayLose =
-          Narrowing.to(type.getRawClass()) != null
+          (narrowing != null && !(ownModules && narrowing.isOfTime()))
               || (type.isTypeOrSubTypeOf(Set.class)
                   && type.isCollectionLikeType()
                   && !type.getContentType().isEnumType());
@@ -113,12 +126,24 @@ final class LossyReads {
         throws JsonMappingException {
       JsonDeserializer<?> usual =
           context.handleSecondaryContextualization(_delegatee, property, type);
-      if (property == null) {
-        return new Noting(usual, type, field);
+      if (holdsReferences(usual) || (property != null && hasOwnForm(property, context))) {
+        return usual;
       }
-      boolean ownFormat =
-          property.findPropertyFormat(context.getConfig(), type.getRawClass()).hasPattern();
-      return ownFormat ? usual : new Noting(usual, type, property.getName());
+      return new Noting(usual, type, property == null ? field : property.getName());
+    }
+
+    /** A reference to a later object enters its set only once that object has been read. */
+    private static boolean holdsReferences(JsonDeserializer<?> usual) {
+      JsonDeserializer<?> element =
+          usual instanceof ContainerDeserializerBase<?> set ? set.getContentDeserializer() : null;
+      return element != null && element.getObjectIdReader() != null;
+    }
+
+    private boolean hasOwnForm(BeanProperty property, DeserializationContext context) {
+      JsonSerialize written = property.getAnnotation(JsonSerialize.class);
+      return property.findPropertyFormat(context.getConfig(), type.getRawClass()).hasPattern()
+          || (narrowing == null && property.getMetadata().getContentNulls() == Nulls.SKIP)
+          || (narrowing != null && narrowing.isOfTime() && written != null);
     }
 
     @Override

@@ -51,6 +51,10 @@ enum Narrowing {
     return BY_TYPE.get(type);
   }
 
+  boolean isOfTime() {
+    return this == DAY || this == INSTANT || this == MILLISECONDS;
+  }
+
   /** Whether the type cannot hold the parser's present token. */
   boolean loses(JsonParser json) throws IOException {
     JsonToken token = json.currentToken();
@@ -63,9 +67,13 @@ enum Narrowing {
         case BYTE -> // Jackson takes 128 to 255 as negative
             WHOLE.loses(json) || ((whole || fraction) && json.getDoubleValue() > Byte.MAX_VALUE);
         case FLOAT ->
-            (whole || fraction) && exceeds(json, whole ? 7 : 9, 1) && !isFloat(stored(json));
+            (whole || fraction)
+                && exceeds(json, whole ? 7 : 9, 1)
+                && !isFloat(stored(json), fraction);
         case DOUBLE ->
-            (whole || fraction) && exceeds(json, whole ? 15 : 17, 2) && !isDouble(stored(json));
+            (whole || fraction)
+                && exceeds(json, whole ? 15 : 17, 2)
+                && !isDouble(stored(json), fraction);
         case DAY -> text && json.getTextLength() > 10 && json.getText().charAt(10) == 'T';
         case INSTANT -> text && hasOffset(json.getText());
         case MILLISECONDS -> text && hasMicroseconds(json.getText());
@@ -99,14 +107,20 @@ enum Narrowing {
     return significant > digits || end - start > 30; // so many zeros act as an exponent
   }
 
-  private static boolean isFloat(BigDecimal stored) {
+  /** Java 17 and 19 print other digits for one large number, so any that either could print do. */
+  private static boolean isFloat(BigDecimal stored, boolean fraction) {
     float read = stored.floatValue();
-    return Float.isFinite(read) && isEither(stored, read, Float.toString(read));
+    boolean printable = fraction && Math.abs(read) >= Float.MIN_NORMAL && stored.precision() <= 9;
+    return Float.isFinite(read) && (printable || isEither(stored, read, Float.toString(read)));
   }
 
-  private static boolean isDouble(BigDecimal stored) {
+  /** As {@link #isFloat}. Java 17 prints an eighteenth digit for some large numbers. */
+  private static boolean isDouble(BigDecimal stored, boolean fraction) {
     double read = stored.doubleValue();
-    return Double.isFinite(read) && isEither(stored, read, Double.toString(read));
+    int digits = Math.abs(read) >= 1e16 ? 18 : 17;
+    boolean printable =
+        fraction && Math.abs(read) >= Double.MIN_NORMAL && stored.precision() <= digits;
+    return Double.isFinite(read) && (printable || isEither(stored, read, Double.toString(read)));
   }
 
   private static boolean isEither(BigDecimal stored, double exact, String printed) {
