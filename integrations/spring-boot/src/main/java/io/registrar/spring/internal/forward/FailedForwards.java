@@ -2,14 +2,15 @@ package io.registrar.spring.internal.forward;
 
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers why the last write that found no leader did so, for the elector's warnings. It takes no
- * instance out of order, because a leader that is only busy fails all standbys at once.
+ * Remembers why the last write that could not reach the leader failed, for the elector's warnings.
+ * It takes no instance out of order, because a leader that is only busy fails all standbys at once.
  * Thread-safe.
  */
 final class FailedForwards {
@@ -19,7 +20,11 @@ final class FailedForwards {
 
   private final AtomicReference<@Nullable Failure> last = new AtomicReference<>();
 
+  /** Only a failed connection counts: in each hand-over, nobody takes writes for a while. */
   void note(String host, UnavailableException why) {
+    if (!(why.getCause() instanceof IOException)) {
+      return;
+    }
     String words = "a write could not be forwarded to the leader: " + why.getMessage();
     last.set(new Failure(host, words, Deadline.after(REMEMBERED)));
   }
