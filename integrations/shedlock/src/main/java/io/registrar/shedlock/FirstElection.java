@@ -25,11 +25,15 @@ final class FirstElection {
   private static final Logger LOG = LoggerFactory.getLogger(RegistrarLockProvider.class);
   private static final long POLL_MILLIS = 20;
 
+  /** This thread probably starts the application, and so cannot wait for the address. */
+  private final Thread starter = Thread.currentThread();
+
   private final LeaderElector elector;
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
   private final AtomicInteger waiting = new AtomicInteger();
   private final AtomicBoolean skippedBeforeAddress = new AtomicBoolean();
   private @Nullable Deadline waitEnds; // guarded by this
+  private @Nullable Deadline addressWaitEnds; // likewise
   private volatile boolean over;
 
   FirstElection(LeaderElector elector) {
@@ -46,21 +50,34 @@ final class FirstElection {
       }
       return true;
     }
-    if (elector.awaitsAddress()) { // the caller may be the thread that is to supply it
-      if (!skippedBeforeAddress.getAndSet(true)) {
-        LOG.info(
-            "the lock '{}' is not granted, because the elector has no address yet; ask once the"
-                + " application has started; further such skips are not logged",
-            id);
-      }
-      return false;
-    }
     waiting.incrementAndGet();
     try {
-      return awaitWhileFree(id);
+      return awaitAddress(id) && awaitWhileFree(id);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     } finally {
       waiting.decrementAndGet();
     }
+  }
+
+  /** Returns whether the elector has its address. This does not use up the wait for a leader. */
+  private boolean awaitAddress(String id) throws InterruptedException {
+    if (!Thread.currentThread().equals(starter)) {
+      Deadline end = addressDeadline();
+      while (elector.awaitsAddress() && !over && !end.hasPassed()) {
+        Thread.sleep(POLL_MILLIS);
+        check();
+      }
+    }
+    boolean lacksAddress = elector.awaitsAddress();
+    if (lacksAddress && !skippedBeforeAddress.getAndSet(true)) {
+      LOG.info(
+          "the lock '{}' is not granted, because the elector has no address yet; ask once the"
+              + " application has started; further such skips are not logged",
+          id);
+    }
+    return !lacksAddress;
   }
 
   /** To be called before any lock's record is removed. May block for a few seconds. */
@@ -77,23 +94,23 @@ final class FirstElection {
   }
 
   /** Of the requests that wait for one lock, only one goes on, and only if it was never held. */
-  private boolean awaitWhileFree(String id) {
+  private boolean awaitWhileFree(String id) throws InterruptedException {
     Deadline end = deadline();
-    try {
-      for (check(); !over && !seen.contains(id); check()) {
-        if (end.hasPassed()) {
-          over = true;
-          LOG.warn(
-              "nobody leads {} s after the first request for a lock; no further request waits",
-              LONGEST_WAIT.toSeconds());
-        }
-        Thread.sleep(POLL_MILLIS);
+    for (check(); !over && !seen.contains(id); check()) {
+      if (end.hasPassed()) {
+        over = true;
+        LOG.warn(
+            "nobody leads {} s after the first request for a lock; no further request waits",
+            LONGEST_WAIT.toSeconds());
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
+      Thread.sleep(POLL_MILLIS);
     }
     return seen.add(id);
+  }
+
+  private synchronized Deadline addressDeadline() {
+    addressWaitEnds = addressWaitEnds == null ? Deadline.after(LONGEST_WAIT) : addressWaitEnds;
+    return addressWaitEnds;
   }
 
   private synchronized Deadline deadline() {

@@ -51,7 +51,8 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider, Auto
    * Grants the lock if this instance leads and nobody holds it. Blocks for one commit on the
    * leader, and not at all on a standby. Until this process has first seen a leader, it waits up to
    * 15 seconds for one; it then grants no lock that it has seen held meanwhile. While the elector
-   * {@linkplain LeaderElector#awaitsAddress has no address}, it refuses at once.
+   * {@linkplain LeaderElector#awaitsAddress has no address}, it refuses at once the thread that
+   * made this provider; any other thread first waits up to 15 seconds for the address.
    *
    * @return empty also if the commit failed, has an unknown outcome or took longer than {@code
    *     lockAtMostFor}, or if the wait for it was interrupted; each of these is logged

@@ -127,6 +127,21 @@ class LockLifeCycleTest {
   }
 
   @Test
+  void aRequestOfAnotherThreadWaitsForTheAddress() throws Exception {
+    var address = new CompletableFuture<String>();
+    electors.add(LeaderElector.on("memory", work, memory::open).address(address).start());
+    var locks = new RegistrarLockProvider(electors.get(0));
+    var request = new FutureTask<>(() -> lock(locks, "a"));
+    Thread thread = new Thread(request);
+    thread.start();
+    await()
+        .atMost(PATIENCE)
+        .until(() -> request.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+    address.complete("http://late");
+    assertThat(request.get()).hasValueSatisfying(SimpleLock::unlock);
+  }
+
+  @Test
   void aProviderThatStopsGrantingLetsItsRunExtendAndRelease() throws Exception {
     LeaderElector elector = start(memory);
     var locks = new RegistrarLockProvider(elector);
