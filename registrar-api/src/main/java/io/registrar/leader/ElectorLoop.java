@@ -132,15 +132,13 @@ final class ElectorLoop {
     stepDownSignal.set();
     term.ifPresent(now -> now.endWhenReleased(TermEnd.CLOSED));
     if (!isCalledFromWithin()) {
-      awaitHolds();
+      term.ifPresent(now -> shutdown.awaitHolds(now.ending));
       shutdown.awaitStop(stopped, () -> term.isPresent());
     }
   }
 
-  /** Leaves the election, and returns when the term is to take no more requests. */
-  void awaitHolds() {
-    stepDownSignal.set();
-    term.ifPresent(now -> shutdown.awaitHolds(now.ending));
+  void spareTheSilent() {
+    term.ifPresent(now -> now.ending.spareTheSilent());
   }
 
   /** As {@link #standDown}, and closes the storage. */

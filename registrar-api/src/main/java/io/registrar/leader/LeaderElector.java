@@ -129,8 +129,8 @@ public class LeaderElector implements AutoCloseable {
     }
 
     @Override
-    public void awaitHolds() {
-      super.loop.awaitHolds();
+    public void spareTheSilent() {
+      super.loop.spareTheSilent();
     }
   }
 
