@@ -1,6 +1,5 @@
 package io.registrar.spring;
 
-import io.registrar.leader.LeaderListener;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,7 @@ import org.springframework.context.event.ContextClosedEvent;
 /**
  * Lets the runs that hold a lock end before the elector stands down. A run may end only when it
  * hears of the shutdown, so Spring goes on telling the application meanwhile, and waits only before
- * it stops what a leader needs.
+ * it stops what a run may need.
  *
  * <p>This class names no type of ShedLock, which may be absent.
  */
@@ -22,25 +21,32 @@ final class LockShutdown implements ApplicationListener<ContextClosedEvent>, Sma
 
   private final ApplicationContext context;
   private final BooleanSupplier stopGranting;
+  private final Runnable awaitRuns;
   private volatile @Nullable CompletableFuture<Void> standingDown;
 
   /**
    * @param stopGranting returns whether any run still holds a lock, and does not block
    */
-  LockShutdown(ApplicationContext context, BooleanSupplier stopGranting) {
+  LockShutdown(ApplicationContext context, BooleanSupplier stopGranting, Runnable awaitRuns) {
     this.context = context;
     this.stopGranting = stopGranting;
+    this.awaitRuns = awaitRuns;
   }
 
-  /** Stands down now if no run holds a lock, and otherwise in the background, since it waits. */
+  /** Stands down now if no run holds a lock, and otherwise in the background, after the runs. */
   static void standDown(ApplicationContext context, Runnable standDown) {
     LockShutdown locks = context.getBeanProvider(LockShutdown.class).getIfAvailable();
     if (locks == null || !locks.stopGranting.getAsBoolean()) {
       standDown.run();
     } else {
+      Runnable afterRuns =
+          () -> {
+            locks.awaitRuns.run();
+            standDown.run();
+          };
       locks.standingDown =
           CompletableFuture.runAsync(
-              standDown, task -> new Thread(task, "registrar-stand-down").start());
+              afterRuns, task -> new Thread(task, "registrar-stand-down").start());
     }
   }
 
@@ -52,15 +58,12 @@ final class LockShutdown implements ApplicationListener<ContextClosedEvent>, Sma
   }
 
   /**
-   * As late as may be, because a wait holds back every later phase, even a wait for a callback. A
-   * leader needs its web server for writes, and its listeners may need any other bean.
+   * A wait holds back every later phase, even a wait for a callback. So it comes after the default
+   * phase, but before the web server stops, and before clients such as that of Redis do.
    */
   @Override
   public int getPhase() {
-    boolean needsBeans =
-        context.getEnvironment().containsProperty("local.server.port")
-            || context.getBeanNamesForType(LeaderListener.class).length > 0;
-    return needsBeans ? WEB_SERVER_DRAINS + 1 : Integer.MIN_VALUE;
+    return WEB_SERVER_DRAINS + 1;
   }
 
   @Override

@@ -124,14 +124,9 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
   @Override
   public void stop() {
     LeaderElector elector = elector();
+    Runnable atTheGate = elector instanceof StagedStop staged ? staged::spareTheSilent : () -> {};
     LockShutdown.standDown(
-        context,
-        () -> {
-          if (elector instanceof StagedStop staged) {
-            staged.awaitHolds(); // each run of a scheduled method has one
-          }
-          ForwardingBeans.afterWrites(context, elector::standDown);
-        });
+        context, () -> ForwardingBeans.afterWrites(context, atTheGate, elector::standDown));
   }
 
   @Override

@@ -30,7 +30,10 @@ final class ShedLockAutoConfiguration {
 
   @Bean
   LockShutdown registrarLockShutdown(ApplicationContext context) {
-    return new LockShutdown(context, () -> stopGranting(context));
+    return new LockShutdown(
+        context,
+        () -> stopGranting(context),
+        () -> ownProviders(context).forEach(RegistrarLockProvider::close));
   }
 
   private static boolean stopGranting(ApplicationContext context) {

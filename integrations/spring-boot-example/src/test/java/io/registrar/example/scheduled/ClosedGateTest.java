@@ -1,5 +1,6 @@
 package io.registrar.example.scheduled;
 
+import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.Registrar;
 import io.registrar.leader.LeaderElector;
 import io.registrar.record.RecordType;
-import io.registrar.watch.Watch;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,6 +16,9 @@ import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -24,7 +27,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** An application that stops while it holds the lead for some work, and serves a slow write. */
+/** An application that stops while a run holds a lock, and it serves a slow write. */
 @Tag("slow")
 class ClosedGateTest {
   private static final RecordType<Lease> LEASES =
@@ -38,26 +41,35 @@ class ClosedGateTest {
   static class Service {
     final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
     final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private final LeaderElector elector;
+
+    Service(LeaderElector elector) {
+      this.elector = elector;
+    }
 
     @Bean
-    RecordType<Lease> leases() {
+    static RecordType<Lease> leases() {
       return LEASES;
     }
 
     @PostMapping("/quick")
-    void quick() {}
+    void quick() {
+      elector.holdLead().orElseThrow().close();
+    }
 
     @PostMapping("/slow")
     void slow() {
       admitted.complete(true);
       released.join();
+      elector.holdLead().orElseThrow().close();
     }
   }
 
   private final HttpClient client = HttpClient.newHttpClient();
 
   @Test
-  void writesAreAdmittedDuringAHoldAndNothingExpiresOnceTheyAreNot() throws Exception {
+  void writesAreAdmittedDuringARunAndCanHoldTheLeadAndNothingExpiresOnceTheyAreNot()
+      throws Exception {
     try (var context =
         new SpringApplicationBuilder(Service.class)
             .run(
@@ -71,14 +83,15 @@ class ClosedGateTest {
       Service service = context.getBean(Service.class);
       LeaderElector elector = context.getBean(LeaderElector.class);
       Registrar term = elector.awaitLead(ofMinutes(1));
-      Watch hold = elector.holdLead().orElseThrow();
+      LockProvider locks = context.getBean(LockProvider.class);
+      SimpleLock run = lock(locks, "run").orElseThrow();
       var slow = post(base + "/slow");
       service.admitted.join();
       var closed = CompletableFuture.runAsync(context::close, task -> new Thread(task).start());
       try {
-        await().atMost(ofMinutes(1)).until(() -> refusesHolds(elector));
+        await().atMost(ofMinutes(1)).until(() -> refusesLocks(locks));
         assertThat(post(base + "/quick").join()).isEqualTo(200);
-        hold.close();
+        run.unlock();
         await().atMost(ofMinutes(1)).until(() -> post(base + "/quick").join() == 503);
         term.applyAndWait(
             edit -> {
@@ -98,9 +111,13 @@ class ClosedGateTest {
     }
   }
 
-  private static boolean refusesHolds(LeaderElector elector) {
-    Optional<Watch> another = elector.holdLead();
-    another.ifPresent(Watch::close);
+  private static Optional<SimpleLock> lock(LockProvider locks, String name) {
+    return locks.lock(new LockConfiguration(Instant.now(), name, ofMinutes(10), ZERO));
+  }
+
+  private static boolean refusesLocks(LockProvider locks) {
+    Optional<SimpleLock> another = lock(locks, "another");
+    another.ifPresent(SimpleLock::unlock);
     return another.isEmpty();
   }
 

@@ -8,7 +8,6 @@ import static org.springframework.context.SmartLifecycle.DEFAULT_PHASE;
 
 import io.registrar.Registrar;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderListener;
 import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.time.Instant;
@@ -107,8 +106,7 @@ class ScheduledStopTest {
     "close, " + (DEFAULT_PHASE - 1023) + ", " + WEB,
     "stop, " + (DEFAULT_PHASE - 100) + ", " + WEB,
     "close, " + DEFAULT_PHASE + ", " + NO_WEB,
-    "close, 0, " + NO_WEB,
-    "stop, -100, " + NO_WEB
+    "stop, " + (DEFAULT_PHASE - 1023) + ", " + NO_WEB
   })
   void aRunHearsOfALifecycleAtOnceAndCanStillWrite(String how, int phase, String web) {
     try (var context = start(part(phase, () -> told.complete(true)), web)) {
@@ -141,16 +139,15 @@ class ScheduledStopTest {
     }
   }
 
-  /** The web server's phase stands for the server, and phase 0 for what a listener needs. */
+  /** The web server's phase stands for the server, and phase 0 for a client that a run needs. */
   @ParameterizedTest
   @CsvSource({(DEFAULT_PHASE - 1024) + ", " + WEB, "0, " + NO_WEB})
-  void whatALeaderNeedsOutlastsItsTermHoweverShortSpringsPatience(int phase, String web) {
+  void whatARunNeedsOutlastsTheTermHoweverShortSpringsPatience(int phase, String web) {
     var term = new CompletableFuture<Registrar>();
     var termWasOver = new CompletableFuture<Boolean>();
     Consumer<GenericApplicationContext> beans =
         part(phase, () -> termWasOver.complete(isOver(term.join())))
-            .andThen(part(DEFAULT_PHASE - 1, () -> told.completeOnTimeout(true, 1, SECONDS)))
-            .andThen(it -> it.registerBean(LeaderListener.class, () -> registrar -> {}));
+            .andThen(part(DEFAULT_PHASE - 1, () -> told.completeOnTimeout(true, 1, SECONDS)));
     try (var context = start(beans, web, "--spring.lifecycle.timeout-per-shutdown-phase=10ms")) {
       term.complete(termOf(context));
       var lastWrite = runUntilTold(context);

@@ -35,8 +35,11 @@ class WithoutServletsOnBootTest {
       loader
           .loadClass(ForwardingBeans.class.getName())
           .getMethod(
-              "afterWrites", loader.loadClass(ApplicationContext.class.getName()), Runnable.class)
-          .invoke(null, context, step);
+              "afterWrites",
+              loader.loadClass(ApplicationContext.class.getName()),
+              Runnable.class,
+              Runnable.class)
+          .invoke(null, context, (Runnable) () -> {}, step);
       assertThat(taken).isTrue();
     }
   }

@@ -37,12 +37,17 @@ public final class ForwardingBeans {
     }
   }
 
-  /** Takes this step once the writes in progress have ended, and admits no new ones meanwhile. */
-  public static void afterWrites(ApplicationContext context, Runnable step) {
+  /**
+   * Takes this step once the writes in progress have ended, and admits no new ones meanwhile.
+   *
+   * @param atTheGate runs just before writes are turned away, which they are only with forwarding
+   */
+  public static void afterWrites(ApplicationContext context, Runnable atTheGate, Runnable step) {
     WriteGate gate = context.getBeanProvider(WriteGate.class).getIfAvailable();
     if (gate == null) {
       step.run();
     } else {
+      atTheGate.run();
       gate.closeAround(step);
     }
   }
