@@ -131,8 +131,8 @@ public class LeaderElector implements AutoCloseable {
     }
 
     @Override
-    public void awaitHolds() {
-      super.loop.awaitHolds();
+    public void spareTheSilent() {
+      super.loop.spareTheSilent();
     }
   }
 
