@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.read.ListAppender;
 import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
+import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.header.StoredRegistry;
 import io.registrar.internal.witness.Unreadable;
 import io.registrar.leader.internal.ElectorView;
@@ -30,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Version 2 of an application cannot read a job that version 1 has written. */
 class UnreadableRecordTest {
@@ -93,6 +100,32 @@ class UnreadableRecordTest {
       edit.remove(NEW, id);
       return true;
     };
+  }
+
+  @Test
+  void aStandbyThatReadsOnDemandLogsTheCauseToo() throws Exception {
+    Logger logger = (Logger) LoggerFactory.getLogger(FeedFollower.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.list = new CopyOnWriteArrayList<>();
+    log.start();
+    logger.addAppender(log);
+    try (var leader = LeaderElector.on("memory", work, memory::open).types(OLD).start()) {
+      put(leader.awaitLead(LONG), "polled", "secret");
+      try (var standby =
+          LeaderElector.on("memory", work, () -> new PolledStorage(memory.open()))
+              .types(NEW)
+              .start()) {
+        await().atMost(LONG).until(() -> standby.health().explanation().contains("job/polled"));
+      }
+    } finally {
+      logger.detachAppender(log);
+    }
+    assertThat(log.list)
+        .filteredOn(event -> event.getFormattedMessage().contains("job/polled"))
+        .singleElement()
+        .extracting(event -> ThrowableProxyUtil.asString(event.getThrowableProxy()))
+        .asString()
+        .contains("New.<init>");
   }
 
   @Test

@@ -195,14 +195,19 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
       followOnce(ahead);
     } catch (UnfitRegistryException e) {
       Unreadable found = e.unreadable().orElseThrow(() -> e);
-      if (standing.get().unreadable().filter(it -> it.keys().equals(found.keys())).isEmpty()) {
-        LOG.error("this master cannot follow or lead: {}", found.explanation(), e.getCause());
-      }
+      logIfNew(found, e, standing);
       report(found);
       abandon(Stage.AWAITING_REPAIR, found.explanation(), true);
       follower.awaitRepair(found, Deadline.after(repairWait), this::report);
       repairWait = Collections.min(List.of(repairWait.multipliedBy(2), LONGEST_REPAIR_WAIT));
       enter(Stage.GIVEN_UP, found.explanation());
+    }
+  }
+
+  /** Whichever read meets the records first logs them, because only it has the cause's stack. */
+  static void logIfNew(Unreadable found, UnfitRegistryException refusal, StandingCell standing) {
+    if (standing.get().unreadable().filter(it -> it.keys().equals(found.keys())).isEmpty()) {
+      LOG.error("this master cannot follow or lead: {}", found.explanation(), refusal.getCause());
     }
   }
 

@@ -276,6 +276,7 @@ public final class LocalCopy {
       standing.report(new StandingEvent.RecordsRead(begun));
       return found;
     } catch (UnfitRegistryException e) {
+      e.unreadable().ifPresent(records -> FeedFollower.logIfNew(records, e, standing));
       refused(e);
       throw e;
     }
