@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.AppenderBase;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.leader.foreign.Trap.Behaviour;
@@ -56,8 +56,10 @@ class ForeignCodeTest {
   @TempDir private Path work;
   private final Logger library = (Logger) LoggerFactory.getLogger("io.registrar");
   private final Set<String> marksWithStacks = ConcurrentHashMap.newKeySet();
-  private final AppenderBase<ILoggingEvent> stacks =
-      new AppenderBase<>() {
+
+  /** With a lock, each master would wait for the log lines of all others, also as it closes. */
+  private final UnsynchronizedAppenderBase<ILoggingEvent> stacks =
+      new UnsynchronizedAppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
           String stack = ThrowableProxyUtil.asString(event.getThrowableProxy());
