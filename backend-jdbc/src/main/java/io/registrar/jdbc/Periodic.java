@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.DeduplicatedWarning;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +15,7 @@ final class Periodic {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
   private final CountDownLatch ended = new CountDownLatch(1);
+  private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
 
   /**
    * @param probe the periodic task; returns the delay until its next run
@@ -33,11 +35,13 @@ final class Periodic {
     }
   }
 
-  private static Duration runOnce(Supplier<Duration> probe) {
+  private Duration runOnce(Supplier<Duration> probe) {
     try {
-      return probe.get();
+      Duration pause = probe.get();
+      warning.ended("the periodic check of the database works again");
+      return pause;
     } catch (RuntimeException e) {
-      LOG.warn("a periodic check of the database has failed, and will be repeated", e);
+      warning.warn("a periodic check of the database has failed, and will be repeated", e);
       return AFTER_FAILURE;
     }
   }

@@ -2,6 +2,9 @@ package io.registrar.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -9,8 +12,11 @@ import org.junit.jupiter.api.Test;
 
 class PeriodicTest {
   @Test
-  void aProbeThatThrowsRunsAgain() throws InterruptedException {
-    CountDownLatch runs = new CountDownLatch(2);
+  void aProbeThatThrowsRunsAgainAndIsLoggedOnce() throws InterruptedException {
+    CountDownLatch runs = new CountDownLatch(3);
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    PrintStream before = System.err;
+    System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
     Periodic periodic =
         new Periodic(
             "test",
@@ -23,6 +29,8 @@ class PeriodicTest {
       assertThat(runs.await(20, TimeUnit.SECONDS)).isTrue();
     } finally {
       periodic.end();
+      System.setErr(before);
     }
+    assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce("a fault of the driver");
   }
 }
