@@ -36,6 +36,8 @@ launch() {
     reference-master | scheduler) server=yes ;;
     *) server= ;;
   esac
+  compiler=
+  [ -z "$server" ] || tune_compiler
   farewell="echo $module: out of memory, raise -Xmx in REGISTRAR_JAVA_OPTS >&2"
   # Netty and LevelDB use sun.misc.Unsafe; Java 17 accepts that permission as a property only. No program needs a time
   # zone, and PostgreSQL refuses a login from one that it does not know.
@@ -43,8 +45,16 @@ launch() {
   exec "$java" --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Duser.timezone=UTC \
     "-Djava.security.properties=$root/bin/lib/names.security" \
     ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
-    ${server:+-XX:+ExitOnOutOfMemoryError "-XX:OnOutOfMemoryError=$farewell" "@$root/bin/lib/compiler.options"} \
+    ${server:+-XX:+ExitOnOutOfMemoryError "-XX:OnOutOfMemoryError=$farewell"} ${compiler:+"$compiler"} \
     $java_options ${REGISTRAR_JAVA_OPTS:-} -cp "$class_path" "$main_class" "$@"
+}
+
+# Sets compiler to the options for C2, unless this java lacks that compiler and would refuse them. At -Xinternalversion
+# java ends, before it starts anything, so the user's options that follow only choose the VM, as -zero does.
+tune_compiler() {
+  compiler=@$root/bin/lib/compiler.options
+  # shellcheck disable=SC2086 # options are words
+  JAVA_TOOL_OPTIONS='' "$java" "$compiler" -Xinternalversion ${REGISTRAR_JAVA_OPTS:-} </dev/null >/dev/null 2>&1 || compiler=
 }
 
 # In a checkout -----------------------------------------------------------------------------------------------------
