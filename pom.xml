@@ -44,12 +44,12 @@
 
   <properties>
     <!-- The version of every module. -->
-    <revision>1.3.0-SNAPSHOT</revision>
+    <revision>1.3.0</revision>
 
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <project.build.outputTimestamp>2026-12-27T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
 
     <!-- A module is published, and installed, unless it sets the first to true. -->
     <maven.deploy.skip>false</maven.deploy.skip>
