@@ -29,7 +29,8 @@ public enum Release {
   SEVENTH("36e527b"),
   V1_0_0("3c81d95"),
   V1_1_0("f1aa403"),
-  V1_2_0("d96520c");
+  V1_2_0("d96520c"),
+  V1_3_0("c8a2f76");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
