@@ -32,13 +32,14 @@ final class Candidacies {
   }
 
   /** Those that a client will have below this election node. */
-  static Candidacies of(CuratorFramework curator, String election) {
+  static Candidacies of(CuratorFramework curator, String election, LastRenewal last) {
     Candidacies candidacies = new Candidacies(curator.getZookeeperClient(), election);
     curator
         .getConnectionStateListenable()
         .addListener(
             (ignored, state) -> {
               if (state == ConnectionState.RECONNECTED) {
+                last.refresh(); // clears the value of a lease that ended with the connection
                 candidacies.deleteStrayNodes();
               }
             });

@@ -51,7 +51,7 @@ final class EnsembleClient implements AutoCloseable {
   private final CuratorFramework curator;
   private final ConnectionSettings connection;
   private final Connectivity connectivity = new Connectivity();
-  private final SessionRefreshes refreshes = new SessionRefreshes(System.nanoTime());
+
   private final ConnectionProbe probe;
   private volatile boolean loginRefused;
 
@@ -132,10 +132,6 @@ final class EnsembleClient implements AutoCloseable {
 
   ConnectionSettings connection() {
     return connection;
-  }
-
-  SessionRefreshes refreshes() {
-    return refreshes;
   }
 
   /** The negotiated session timeout: the requested one, or the nearest that the servers allow. */

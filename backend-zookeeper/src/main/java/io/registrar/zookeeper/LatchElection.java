@@ -20,8 +20,8 @@ import org.apache.zookeeper.OpResult;
 
 /**
  * Elections by Curator's leader latch: each candidate has an ephemeral node, and the oldest leads.
- * The lease is the ZooKeeper session; it is given up as soon as the connection is lost, long before
- * the ensemble expires the session, and at the latest when its {@link SessionLease} runs out.
+ * A leader gives up as soon as its connection is lost, and at the latest when its {@link
+ * SessionLease} runs out.
  */
 final class LatchElection implements Election {
   private final CallGate calls;
@@ -29,6 +29,7 @@ final class LatchElection implements Election {
   private final Layout layout;
   private final ZooKeeperFailures failures;
   private final Candidacies candidacies;
+  private final LastRenewal lastRenewal;
 
   private volatile boolean permissionChecked;
 
@@ -37,7 +38,8 @@ final class LatchElection implements Election {
     this.ensemble = ensemble;
     this.layout = layout;
     this.failures = new ZooKeeperFailures(ensemble);
-    this.candidacies = Candidacies.of(ensemble.curator(), layout.election());
+    this.lastRenewal = new LastRenewal(ensemble, layout.election());
+    this.candidacies = Candidacies.of(ensemble.curator(), layout.election(), lastRenewal);
   }
 
   @Override
@@ -49,7 +51,8 @@ final class LatchElection implements Election {
       ensemble.requireLogin();
       requireElectionPermission(deadline);
       candidacy =
-          new LatchLeadership(ensemble, layout.election(), encode(candidate), candidacies::remove);
+          new LatchLeadership(
+              ensemble, layout.election(), encode(candidate), lastRenewal, candidacies::remove);
       candidacies.add(candidacy);
       candidacy.start();
     }
@@ -60,6 +63,9 @@ final class LatchElection implements Election {
     }
     candidacy.resign();
     try (CallGate.Call call = calls.enter()) {
+      if (candidacy.wasForbidden()) {
+        throw failures.refused("renewing the lease", layout.election(), Code.NOAUTH);
+      }
       if (Thread.currentThread().isInterrupted()
           || !ensemble.curator().getZookeeperClient().isConnected()) {
         throw new UnavailableException(

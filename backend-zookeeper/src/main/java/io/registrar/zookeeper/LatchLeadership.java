@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.ExplainedLoss;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -15,21 +16,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One candidacy. It ends permanently once it loses leadership. */
-final class LatchLeadership implements Leadership {
+final class LatchLeadership implements Leadership, ExplainedLoss {
   private static final Logger LOG = LoggerFactory.getLogger(LatchLeadership.class);
 
   private final LeaderLatch latch;
   private final Consumer<LatchLeadership> onEnd;
   private final SessionLease clock;
-  private final String election;
+  private final LastRenewal last;
   private final AtomicBoolean started = new AtomicBoolean();
   private Optional<LeaderNode> node = Optional.empty(); // guarded by this
 
   LatchLeadership(
-      EnsembleClient ensemble, String path, String id, Consumer<LatchLeadership> onEnd) {
+      EnsembleClient ensemble,
+      String path,
+      String id,
+      LastRenewal last,
+      Consumer<LatchLeadership> onEnd) {
     this.latch = new LeaderLatch(ensemble.curator(), path, id);
-    this.clock = new SessionLease(ensemble);
-    this.election = path;
+    this.clock = new SessionLease(ensemble, path, last);
+    this.last = last;
     this.onEnd = onEnd;
     latch.addListener(
         new LeaderLatchListener() {
@@ -48,7 +53,7 @@ final class LatchLeadership implements Leadership {
 
   /** Creates the candidate's node. */
   void start() throws UnavailableException {
-    clock.prepare(election);
+    last.refresh();
     try {
       started.set(true);
       latch.start();
@@ -67,13 +72,16 @@ final class LatchLeadership implements Leadership {
         if (deadline.hasPassed() || hasEnded()) {
           return false;
         }
-        clock.prepare(election);
+        last.refresh(); // so that most of the wait for a dead leader is over when its node goes
       }
-      if (hasEnded()) {
+      if (hasEnded() || !clock.awaitPredecessor(deadline)) {
         return false;
       }
       lead();
       return clock.awaitGrant(deadline);
+    } catch (NoAnswerException e) {
+      LOG.debug("cannot read the last renewal", e);
+      return false;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -93,10 +101,20 @@ final class LatchLeadership implements Leadership {
   /** The node that has won. From the first call on, its deletion ends this leadership. */
   synchronized LeaderNode node(EnsembleClient ensemble) {
     if (node.isEmpty()) {
-      node = Optional.of(new LeaderNode(ensemble, latch.getLastPathIsLeader(), this::resign));
+      node =
+          Optional.of(new LeaderNode(ensemble, latch.getLastPathIsLeader(), clock, this::resign));
       node.get().watch();
     }
     return node.get();
+  }
+
+  boolean wasForbidden() {
+    return clock.wasForbidden();
+  }
+
+  @Override
+  public Optional<String> whyLost() {
+    return clock.whyLost();
   }
 
   boolean hasEnded() {
@@ -113,6 +131,7 @@ final class LatchLeadership implements Leadership {
     clock.end(); // first: Curator may block
     if (started.getAndSet(false)) {
       try {
+        clock.withdraw(latch::getLastPathIsLeader);
         latch.close();
       } catch (IOException | IllegalStateException e) {
         LOG.warn("could not release the lease; it expires with the ZooKeeper session", e);

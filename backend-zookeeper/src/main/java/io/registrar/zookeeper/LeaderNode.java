@@ -23,21 +23,27 @@ final class LeaderNode {
 
   private final EnsembleClient ensemble;
   private final String path;
+  private final SessionLease lease;
   private final Runnable end;
   private final AtomicBoolean renewing = new AtomicBoolean();
 
   /**
    * @param end ends the leadership; idempotent
    */
-  LeaderNode(EnsembleClient ensemble, String path, Runnable end) {
+  LeaderNode(EnsembleClient ensemble, String path, SessionLease lease, Runnable end) {
     this.ensemble = ensemble;
     this.path = path;
+    this.lease = lease;
     this.end = end;
   }
 
-  /** The request that deletes a leader's node, unless it has renewed since the parent was read. */
+  /**
+   * The request that deletes a leader's node, and clears its last renewal.
+   *
+   * @param parentVersion as it was read, so that a later renewal fails the request; or -1
+   */
   static List<Op> deletion(String path, int parentVersion) {
-    return List.of(Op.check(parentOf(path), parentVersion), Op.delete(path, -1));
+    return List.of(Op.setData(parentOf(path), new byte[0], parentVersion), Op.delete(path, -1));
   }
 
   /** It has a random part and a sequence number, so no other node has it. */
@@ -73,7 +79,7 @@ final class LeaderNode {
   void renew() {
     if (renewing.compareAndSet(false, true)) {
       ensemble
-          .send(List.of(Op.check(path, -1), Op.setData(parentOf(path), new byte[0], -1)))
+          .send(lease.renewal(path))
           .whenComplete(
               (response, failure) -> {
                 renewing.set(false);

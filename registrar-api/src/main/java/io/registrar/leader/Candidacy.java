@@ -25,6 +25,7 @@ final class Candidacy {
   private static final Logger LOG = LoggerFactory.getLogger(Candidacy.class);
   private static final Duration ROUND = Duration.ofSeconds(5);
   private static final Duration LONGEST_ROUND = Duration.ofSeconds(40);
+  private static final Duration SLOW_ANSWER = Duration.ofSeconds(1);
   private static final long PAUSE_MILLIS = 500;
 
   /** How long to wait for a warm copy before campaigning without one. */
@@ -109,9 +110,11 @@ final class Candidacy {
           LOG.info("{} was elected", name());
           return won.get();
         }
+        Deadline promptly = Deadline.after(SLOW_ANSWER);
         if (stepDownSignal.interruptibly(this::anotherLeads)) {
           holdBack.anotherLeads(System.nanoTime());
-          round = ROUND;
+          // In a slow election, the other may be a winner whose own round is too short as well.
+          round = promptly.hasPassed() ? longer(round) : ROUND;
         } else {
           round = longer(round);
         }

@@ -1,6 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.ExplainedLoss;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -61,6 +62,17 @@ final class ElectionLease {
   /** Completes when the lease is permanently lost or released. */
   CompletableFuture<Void> lost() {
     return lost;
+  }
+
+  /** The end of a term whose lease is {@link #lost}. */
+  TermEnd whyLost() {
+    try {
+      return held() instanceof ExplainedLoss loss
+          ? loss.whyLost().map(TermEnd::leaseLost).orElse(TermEnd.LEASE_LOST)
+          : TermEnd.LEASE_LOST;
+    } catch (OutOfMemoryError e) { // the term must end all the same
+      return TermEnd.LEASE_LOST;
+    }
   }
 
   /** Sets the task to run whenever the lease is regained: another master may have led meanwhile. */

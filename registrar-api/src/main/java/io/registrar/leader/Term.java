@@ -131,7 +131,7 @@ final class Term {
     lease.ifPresent(
         held -> {
           held.onRegained(this::confirm);
-          held.lost().thenRun(() -> end(TermEnd.LEASE_LOST));
+          held.lost().thenRun(() -> end(held.whyLost()));
         });
   }
 

@@ -58,16 +58,18 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
           Remedy.STAND_BY,
           Optional.empty());
   static final TermEnd LEASE_LOST =
-      new TermEnd(
-          Reason.LOST_LEAD,
-          "its lease was lost: it was cut off from the election, stopped for longer than the"
-              + " lease, or another master has taken over",
-          Remedy.TRY_AGAIN,
-          Optional.empty());
+      leaseLost(
+          "it was cut off from the election, stopped for longer than the lease, or another master"
+              + " has taken over");
 
   /** Made in advance, for when there is no memory to describe the real reason. */
   static final TermEnd UNEXPLAINED =
       fault("as the term ended", new OutOfMemoryError("the reason could not be recorded"));
+
+  static TermEnd leaseLost(String why) {
+    return new TermEnd(
+        Reason.LOST_LEAD, "its lease was lost: " + why, Remedy.TRY_AGAIN, Optional.empty());
+  }
 
   /** The leader's registrar terminated. */
   static TermEnd of(Termination end) {

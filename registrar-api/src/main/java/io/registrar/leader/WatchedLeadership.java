@@ -1,14 +1,17 @@
 package io.registrar.leader;
 
+import io.registrar.internal.ExplainedLoss;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.Place;
 import io.registrar.spi.Leadership;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports a lease's calls if they block or throw. If resigning fails, the lease just expires. */
-record WatchedLeadership(Leadership inner, ForeignCalls calls) implements Leadership {
+record WatchedLeadership(Leadership inner, ForeignCalls calls)
+    implements Leadership, ExplainedLoss {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedLeadership.class);
   private static final Duration RESIGNS_WITHIN = Duration.ofSeconds(5);
 
@@ -24,5 +27,10 @@ record WatchedLeadership(Leadership inner, ForeignCalls calls) implements Leader
     } catch (RuntimeException e) {
       LOG.error("the lease could not be given up", e);
     }
+  }
+
+  @Override
+  public Optional<String> whyLost() {
+    return inner instanceof ExplainedLoss loss ? loss.whyLost() : Optional.empty();
   }
 }

@@ -1,0 +1,177 @@
+package io.registrar.zookeeper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.registrar.internal.ExplainedLoss;
+import io.registrar.leader.AfterLostLead;
+import io.registrar.leader.LeaderElector;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.Leadership;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.Direction;
+import io.registrar.tck.fault.TcpProxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.curator.test.InstanceSpec;
+import org.apache.curator.test.TestingServer;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who waits for the last renewal of a lease, and who does not. */
+class SuccessorWaitTest {
+  private static final Candidate ANN = new Candidate("ann", "");
+  private static final Candidate BOB = new Candidate("bob", "");
+  private static final String ELECTION = "/waits/registry/election";
+  private static final Duration LONG = Registries.TIMEOUT;
+
+  /** Whoever waits for such a session fails the test. */
+  private static final Duration ENDLESS = Duration.ofMinutes(5);
+
+  private TestingServer server;
+  private TcpProxy proxy;
+  private Storage bobs;
+  private ZooKeeper nodes;
+
+  @BeforeEach
+  void start() throws Exception {
+    Map<String, Object> limits =
+        Map.of("minSessionTimeout", "1000", "maxSessionTimeout", "" + ENDLESS.toMillis());
+    server = new TestingServer(new InstanceSpec(null, -1, -1, -1, true, -1, 500, -1, limits), true);
+    proxy = LostResponsesTest.proxyTo(server);
+    bobs = Registries.open("zk://" + server.getConnectString() + "/waits");
+    nodes = ((ZooKeeperStorage) bobs).ensemble().handle().orElseThrow();
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    bobs.close();
+    proxy.close();
+    server.close();
+  }
+
+  @Test
+  void aLeaseHasEndedBeforeTheNextBeginsHoweverEarlyItsNodeGoes() throws Exception {
+    try (Storage anns = open(Duration.ofSeconds(3))) {
+      Leadership first = anns.election().campaign(ANN, LONG).orElseThrow();
+      nodes.delete(ELECTION + "/" + nodes.getChildren(ELECTION, false).get(0), -1);
+
+      assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
+      assertThat(first.awaitEnd(Duration.ZERO)).isTrue();
+    }
+  }
+
+  @Test
+  void theWaitAfterACrashAddsUpOverShortCampaigns() throws Exception {
+    Duration session = Duration.ofSeconds(2);
+    nodes.setData(ELECTION, LastRenewal.newValue(session).getBytes(UTF_8), -1);
+    long begun = System.nanoTime();
+
+    while (bobs.election().campaign(BOB, session.dividedBy(3)).isEmpty()) {
+      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(LONG);
+    }
+
+    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(session);
+  }
+
+  @Test
+  void nobodyWaitsAfterAnOrderlyEnd() throws Exception {
+    try (Storage anns = open(ENDLESS)) {
+      anns.election().campaign(ANN, LONG).orElseThrow().resign();
+      bobs.election().campaign(BOB, LONG).orElseThrow().resign();
+      assertThat(anns.election().campaign(ANN, LONG)).isPresent();
+    }
+    assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
+  }
+
+  @Test
+  void nobodyWaitsForALeaderThatWasDeposed() throws Exception {
+    try (Storage anns = open(ENDLESS)) {
+      Leadership first = anns.election().campaign(ANN, LONG).orElseThrow();
+      String identity = anns.election().identify(first).orElseThrow();
+      proxy.partition();
+
+      assertThat(bobs.election().depose(identity, Duration.ZERO, LONG)).isTrue();
+      assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
+      proxy.heal();
+    }
+  }
+
+  @Test
+  void nobodyWaitsForALeaseThatEndedWithAConnectionThatIsBack() throws Exception {
+    try (Storage anns = open(ENDLESS)) {
+      Leadership first = anns.election().campaign(ANN, LONG).orElseThrow();
+      proxy.cut();
+
+      assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
+      assertThat(((ExplainedLoss) first).whyLost()).isEmpty();
+    }
+  }
+
+  @Test
+  void aValueThatIsNoRenewalStopsNobody() throws Exception {
+    String id = " " + UUID.randomUUID();
+    for (String value :
+        Arrays.asList(null, " ", "10.0.0.1", "999999", "-1" + id, "9".repeat(30) + id)) {
+      nodes.setData(ELECTION, value == null ? null : value.getBytes(UTF_8), -1);
+      Optional<Leadership> won = bobs.election().campaign(BOB, LONG);
+      assertThat(won).as("after the value %s", value).isPresent();
+      won.get().resign();
+    }
+  }
+
+  @Test
+  void aCandidateThatMayNotWriteTheParentIsTold() throws Exception {
+    ACL noWrite = new ACL(ZooDefs.Perms.ALL & ~ZooDefs.Perms.WRITE, ZooDefs.Ids.ANYONE_ID_UNSAFE);
+    nodes.setACL(ELECTION, Arrays.asList(noWrite), -1);
+
+    assertThatThrownBy(() -> bobs.election().campaign(BOB, LONG))
+        .isInstanceOf(IncompatibleException.class)
+        .hasMessageContaining(ELECTION);
+  }
+
+  @Test
+  @Tag("slow")
+  void aLeaderBearsSlowAnswersAndNamesTheDisksWhenTheyStop(@TempDir Path work) throws Exception {
+    Duration session = Duration.ofSeconds(8);
+    try (LeaderElector elector =
+        LeaderElector.on("zookeeper", work, () -> open(session))
+            .patience(Duration.ZERO)
+            .afterLostLead(AfterLostLead.EXIT)
+            .start()) {
+      elector.awaitLead(LONG);
+      proxy.delay(Direction.TO_CLIENT, session.dividedBy(4));
+      assertThatThrownBy(() -> elector.ended().get(session.toSeconds() * 3 / 2, TimeUnit.SECONDS))
+          .isInstanceOf(TimeoutException.class);
+
+      proxy.hold(Direction.TO_CLIENT);
+      Deadline.after(LONG).await("the term ends", () -> elector.registrar().isEmpty());
+      proxy.heal();
+
+      assertThat(elector.ended().get(1, TimeUnit.MINUTES).explanation())
+          .contains("renewals were too slow", "disks", "zk_session_timeout");
+    }
+  }
+
+  private Storage open(Duration session) throws StorageException {
+    return Registries.open(
+        "zk://127.0.0.1:" + proxy.address().getPort() + "/waits",
+        Map.of("zk_session_timeout", session.toSeconds() + "secs"));
+  }
+}
