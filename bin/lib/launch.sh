@@ -33,28 +33,17 @@ launch() {
   class_path=$jar:$more/*${REGISTRAR_CLASSPATH:+:$REGISTRAR_CLASSPATH}
   # Java itself ends a server whose heap is full, with status 3: the error may be caught anywhere, and leave it half alive.
   case $module in
-    reference-master | scheduler) server=yes ;;
-    *) server= ;;
+    reference-master | scheduler) farewell="echo $module: out of memory, raise -Xmx in REGISTRAR_JAVA_OPTS >&2" ;;
+    *) farewell= ;;
   esac
-  compiler=
-  [ -z "$server" ] || tune_compiler
-  farewell="echo $module: out of memory, raise -Xmx in REGISTRAR_JAVA_OPTS >&2"
   # Netty and LevelDB use sun.misc.Unsafe; Java 17 accepts that permission as a property only. No program needs a time
   # zone, and PostgreSQL refuses a login from one that it does not know.
   # shellcheck disable=SC2086 # options are words
   exec "$java" --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Duser.timezone=UTC \
     "-Djava.security.properties=$root/bin/lib/names.security" \
     ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
-    ${server:+-XX:+ExitOnOutOfMemoryError "-XX:OnOutOfMemoryError=$farewell"} ${compiler:+"$compiler"} \
+    ${farewell:+-XX:+ExitOnOutOfMemoryError "-XX:OnOutOfMemoryError=$farewell"} \
     $java_options ${REGISTRAR_JAVA_OPTS:-} -cp "$class_path" "$main_class" "$@"
-}
-
-# Sets compiler to the options for C2, unless this java lacks that compiler and would refuse them. At -Xinternalversion
-# java ends, before it starts anything, so the user's options that follow only choose the VM, as -zero does.
-tune_compiler() {
-  compiler=@$root/bin/lib/compiler.options
-  # shellcheck disable=SC2086 # options are words
-  JAVA_TOOL_OPTIONS='' "$java" "$compiler" -Xinternalversion ${REGISTRAR_JAVA_OPTS:-} </dev/null >/dev/null 2>&1 || compiler=
 }
 
 # In a checkout -----------------------------------------------------------------------------------------------------

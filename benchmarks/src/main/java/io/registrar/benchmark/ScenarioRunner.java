@@ -106,7 +106,7 @@ final class ScenarioRunner {
     if (Subprocess.server(List.of("sync")).waitFor() != 0) {
       throw new IOException("the command sync has failed");
     }
-    List<String> command = Subprocess.javaCommand(Trial.checkout(), classPath(scenario));
+    List<String> command = Subprocess.javaCommand(classPath(scenario));
     Path directory = Files.createTempDirectory(options.directory.toAbsolutePath(), "benchmark-");
     // PostgreSQL may run as another user, who must reach its data.
     if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {

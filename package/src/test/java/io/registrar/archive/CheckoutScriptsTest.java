@@ -72,26 +72,6 @@ class CheckoutScriptsTest {
   }
 
   @Test
-  void theMasterGetsTheOptionsOfTheCompiler() throws Exception {
-    assertThat(start().out().lines())
-        .contains("@" + root.toRealPath().resolve("bin/lib/compiler.options"));
-  }
-
-  @Test
-  void aJavaThatRefusesTheOptionsOfTheCompilerStartsWithoutThem() throws Exception {
-    ProcessResult.script(
-        directory.resolve("tools/java"),
-        """
-        case "$*" in *compiler.options*-zero*) echo Unrecognized VM option >&2; exit 1;; esac
-        printf '%s\\n' "$@"
-        """);
-    environment = Map.of("PATH", environment.get("PATH"), "REGISTRAR_JAVA_OPTS", "-zero");
-    ProcessResult ran = start();
-    assertThat(ran.err()).doesNotContain("Unrecognized");
-    assertThat(ran.out().lines()).contains("-zero", "io.registrar.example.master.Main");
-  }
-
-  @Test
   void theFirstBuildLoadsNoChecker() throws Exception {
     ProcessResult.script(directory.resolve("tools/mvn"), "echo installed Maven \"$@\"");
     assertThat(start().err()).contains("installed Maven", "-Punchecked");

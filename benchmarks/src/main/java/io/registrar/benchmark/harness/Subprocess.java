@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,7 @@ public record Subprocess(Process process) {
 
   public static Subprocess java(List<String> jvmOptions, Class<?> main, List<String> arguments)
       throws IOException {
-    List<String> command = javaCommand(Trial.checkout(), System.getProperty("java.class.path"));
+    List<String> command = javaCommand(System.getProperty("java.class.path"));
     command.addAll(jvmOptions);
     command.add(main.getName());
     command.addAll(arguments);
@@ -34,19 +33,11 @@ public record Subprocess(Process process) {
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
   }
 
-  /**
-   * The start of a command line, to be added to. Heap and collector are the JVM's defaults, and the
-   * compiler has the options that the checkout recommends, if any.
-   */
-  public static List<String> javaCommand(Path checkout, String classPath) {
+  /** The start of a command line, to be added to. Heap and collector are the JVM's defaults. */
+  public static List<String> javaCommand(String classPath) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     // The JVM's own warnings would otherwise mix with the answers on standard output.
-    List<String> command = new ArrayList<>(List.of(java, "-Xlog:disable", "-cp", classPath));
-    Path compiler = checkout.resolve("bin/lib/compiler.options");
-    if (Files.exists(compiler)) {
-      command.add("@" + compiler);
-    }
-    return command;
+    return new ArrayList<>(List.of(java, "-Xlog:disable", "-cp", classPath));
   }
 
   /** Ends every descendant of this process, forcibly if it does not end when asked. */

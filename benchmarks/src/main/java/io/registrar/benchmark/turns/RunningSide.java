@@ -29,7 +29,7 @@ record RunningSide(Side side, Path directory, Subprocess callers) {
       throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + ANSWERS + ">&1 >&2", "sh"));
-    command.addAll(Subprocess.javaCommand(side.checkout(), side.classPath()));
+    command.addAll(Subprocess.javaCommand(side.classPath()));
     Collections.addAll(
         command,
         "-Dbenchmark.checkout=" + side.checkout(),
