@@ -112,11 +112,9 @@ final class ServerIdentityGuard {
       }
       known = systemId;
     }
-    successions
-        .orElseThrow()
-        .of(known, connection)
+    successions.orElseThrow().of(known, connection).stream()
         .filter(next -> next.systemId() == server.systemId())
-        .ifPresent(next -> follow(known, next));
+        .forEach(next -> follow(known, next));
   }
 
   private synchronized void follow(long old, Successions.Successor next) {

@@ -10,6 +10,7 @@ import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -39,7 +40,7 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
       if (server.systemId() != next) {
         throw refused(login.host() + " is the system " + server.systemId() + ", not " + next);
       }
-      if (connection.call(deadline, raw -> successions.of(next, raw)).isPresent()) {
+      if (!connection.call(deadline, raw -> successions.of(next, raw)).isEmpty()) {
         throw refused(
             "the registry has left the system "
                 + next
@@ -49,10 +50,8 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
       if (connection.call(deadline, raw -> successions.record(old, successor, raw))) {
         return true;
       }
-      if (connection
-          .call(deadline, raw -> successions.of(old, raw))
-          .filter(earlier -> earlier.systemId() == next)
-          .isPresent()) {
+      if (connection.call(deadline, raw -> successions.of(old, raw)).stream()
+          .anyMatch(earlier -> earlier.systemId() == next)) {
         return false;
       }
       throw refused(
@@ -92,7 +91,8 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
         throw refused(host + is + " the old primary: stop that server first");
       }
       Optional<Successions.Successor> rival =
-          connection.call(deadline, raw -> successions.of(old, raw));
+          connection.call(deadline, raw -> successions.of(old, raw)).stream()
+              .max(Comparator.comparing(it -> it.systemId() == system));
       if (rival.isPresent()) {
         throw refused(
             host

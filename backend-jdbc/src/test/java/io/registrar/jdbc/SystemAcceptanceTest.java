@@ -271,6 +271,28 @@ class SystemAcceptanceTest {
     assertRefused(() -> accept(next, old, old), "never return");
   }
 
+  @Test
+  void aRegistryThatWasCopiedBackCanLeaveItsSystemAgain() throws Exception {
+    accept(old, next, next);
+    PostgresServer last = next;
+    for (PostgresServer target : List.of(other, next)) {
+      old.resume();
+      copy(last, old);
+      target.stop();
+      try (Storage master = accepting(old, old, target)) {
+        TestDatabase.lead(master);
+        target.resume();
+        copy(old, target);
+        old.stop();
+        assertThat(accept(old, target, target)).isTrue();
+        assertThat(accept(old, target, target)).isFalse();
+        TestDatabase.lead(master).commit(TestDatabase.put("b", "after"), TIMEOUT);
+        assertThat(master.toRemember()).containsEntry("system_id", SYSTEM.get(target));
+      }
+      last = target;
+    }
+  }
+
   private static void assertWaits(Storage master, String reason) {
     assertThatThrownBy(() -> TestDatabase.lead(master))
         .isInstanceOf(UnavailableException.class)

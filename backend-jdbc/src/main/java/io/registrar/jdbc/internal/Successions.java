@@ -2,15 +2,18 @@ package io.registrar.jdbc.internal;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Optional;
+import java.util.List;
 
 /**
  * The operator's decisions that one system succeeds another for a registry. They are kept beside
  * the registry, so a copy has them too: one counts only on the system that it names as the next.
  */
 public interface Successions {
-  /** The successor of a system, as this database has recorded it. It need not have our tables. */
-  Optional<Successor> of(long old, Connection connection) throws SQLException;
+  /**
+   * The successors of a system, as this database has recorded them. It need not have our tables.
+   * There are several if the registry was copied back to that system, and has left it again.
+   */
+  List<Successor> of(long old, Connection connection) throws SQLException;
 
   /** Records a successor and names it in the head, atomically, if the head names the old system. */
   boolean record(long old, Successor next, Connection connection) throws SQLException;

@@ -7,7 +7,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Keeps each succession as a row of {@code registrar_schema}, where earlier releases ignore it. Its
@@ -30,23 +31,26 @@ record PostgresSuccessions(RegistryName registry) implements Successions {
         returning name, system_id, timeline)
       insert into registrar_schema (part, version)
       select concat_ws(' ', 'accepted', ?, system_id, name), timeline from head
+      on conflict (part) do update set version = excluded.version
       """;
 
   @Override
-  public Optional<Successor> of(long old, Connection connection) throws SQLException {
+  public List<Successor> of(long old, Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet table = statement.executeQuery(HAS_TABLE)) {
       if (!table.next()) {
-        return Optional.empty();
+        return List.of();
       }
     }
     try (PreparedStatement read = connection.prepareStatement(READ)) {
       read.setLong(1, old);
       read.setString(2, registry.text());
       try (ResultSet row = read.executeQuery()) {
-        return row.next()
-            ? Optional.of(new Successor(row.getLong(1), row.getInt(2)))
-            : Optional.empty();
+        List<Successor> all = new ArrayList<>();
+        while (row.next()) {
+          all.add(new Successor(row.getLong(1), row.getInt(2)));
+        }
+        return all;
       }
     }
   }
