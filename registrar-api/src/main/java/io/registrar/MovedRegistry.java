@@ -87,7 +87,9 @@ public final class MovedRegistry {
   public RegistryHead takeBack(RegistryMove.Place place) throws StorageException {
     Ends before = read();
     before.requireNotLed();
-    try (FencedHead from = FencedHead.acquire(old, OWNER, Floor.NONE, timeout);
+    // Tokens need versions a gap beyond the new origin, which is less than a gap beyond its floor.
+    Floor beyond = new Floor(0, before.floor().version() + 2 * RegistryImport.AHEAD);
+    try (FencedHead from = FencedHead.acquire(old, OWNER, beyond, timeout);
         FencedHead to = FencedHead.acquire(target, OWNER, before.floor(), timeout)) {
       Ends now = readFenced(from, to);
       now.requireNotLed();

@@ -31,6 +31,7 @@ class FencingTokenTest {
   private enum Step {
     FAIL_OVER,
     MOVE,
+    MOVE_AND_TAKE_BACK,
     BACK_UP,
     RESTORE_AND_ACCEPT_THE_LOSS,
     ROLL_BACK_AND_ACCEPT_THE_LOSS
@@ -67,6 +68,12 @@ class FencingTokenTest {
         case FAIL_OVER -> {}
         case BACK_UP -> backup = copyOf(leader);
         case MOVE -> move(leader);
+        case MOVE_AND_TAKE_BACK -> {
+          Storage source = storage;
+          move(leader);
+          new MovedRegistry(source, storage, SOON).takeBack(new RegistryMove.Place("old", ""));
+          storage = source;
+        }
         case RESTORE_AND_ACCEPT_THE_LOSS -> {
           // A loss has no name for what the lost registry had itself taken over from a lost one.
           Storage from = replaced ? early : backup;

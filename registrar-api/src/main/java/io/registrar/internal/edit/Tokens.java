@@ -29,7 +29,8 @@ import io.registrar.Refusal;
  *   <li><b>A move or a restore</b> makes a new registry without the source's offset. Its versions
  *       begin {@code RegistryImport.AHEAD}, which is 2^32, beyond the source's position at the
  *       start of the move or in the backup ({@code MoveTarget.take}, {@code RegistryImport.run}).
- *       That gap covers what the source has committed since.
+ *       That gap covers what the source has committed since. A move that is taken back leaves such
+ *       a gap beyond its target ({@code MovedRegistry.takeBack}).
  *   <li><b>An accepted loss</b> names a version that a master has seen, and the position goes 2^32
  *       beyond it ({@code AcceptedLosses.beyond}), to cover commits that this master missed. A
  *       registry that was rolled back raises its version. One that replaces another raises its
@@ -50,9 +51,6 @@ import io.registrar.Refusal;
  *   <li>A registry with an offset is lost, and its successor begins empty or from a backup without
  *       that offset. The name of a loss has the version, but not the offset.
  *   <li>A registry with an offset is moved or restored by release 1.1.0 or older, which ignores it.
- *   <li>A move is taken back, in a registry that has an offset or later needs one. The offset is
- *       computed from the registry's origin, and {@code MovedRegistry.takeBack} sets an origin that
- *       is far beyond the registry's version.
  *   <li>A registry accepts more than eight losses of other registries. The header keeps the latest
  *       eight, and the offset may have come from an earlier one.
  * </ul>
