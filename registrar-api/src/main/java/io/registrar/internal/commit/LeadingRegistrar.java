@@ -136,7 +136,7 @@ public final class LeadingRegistrar {
   }
 
   public <R> CompletableFuture<Outcome<R>> apply(DraftOperation<R> operation, Principal principal) {
-    Submission.OfOperation<R> submission = submissionOf(operation, principal);
+    Submission.OfOperation<R> submission = ofCaller(operation, principal);
     waiting.callbacks().mayAwait(submission.promise());
     intake.submit(submission);
     return submission.promise();
@@ -148,13 +148,19 @@ public final class LeadingRegistrar {
       throw new InterruptedException("interrupted before the operation was submitted");
     }
     waiting.requirePossible();
-    Submission.OfOperation<R> submission = submissionOf(operation, principal);
+    Submission.OfOperation<R> submission = ofCaller(operation, principal);
     try (var loader = embedders.enter()) { // as on the writer thread
       if (intake.isClosing() || !loop.tryCommitOnCallerThread(submission)) {
         intake.submit(submission);
       }
     }
     return await(submission.promise());
+  }
+
+  private <R> Submission.OfOperation<R> ofCaller(DraftOperation<R> operation, Principal principal) {
+    return submissionOf(
+        operation instanceof SoleOperation ? operation : stalls.measuringQueue(operation),
+        principal);
   }
 
   /** A move's last commit must change no record. */

@@ -18,6 +18,7 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +41,10 @@ import org.slf4j.LoggerFactory;
  * for another, and takes twice as many records as were written during the last, so that it keeps up
  * with any load. A backlog makes the passes grow too, but only so far that no caller waits long
  * behind one.
+ *
+ * <p>A request thread gets only one renewal through for each pass, so a long run of passes starves
+ * workers that share it. While there are leases, a round therefore ends once it has held the writer
+ * for a stall's threshold, and a pause lets the workers catch up before it is decided what is due.
  */
 public final class Expirer {
   private static final Logger LOG = LoggerFactory.getLogger(Expirer.class);
@@ -55,6 +60,7 @@ public final class Expirer {
 
   private static final int BYTES_OF_LONGEST_KEY = 600;
   private static final long FIRST_ROUND_MILLIS = 200;
+  private static final long BETWEEN_ROUNDS_MILLIS = 1_000;
 
   /** Counting the overdue records may take a fiftieth of the thread's time. */
   private static final int PARTS_PER_COUNT = 50;
@@ -88,9 +94,13 @@ public final class Expirer {
   // Confined to the thread of the rounds.
   private final Map<String, ExpiryQueue<?>> queues = new LinkedHashMap<>();
   private final Map<String, Deadline> quietUntil = new HashMap<>();
+  private final Map<String, Integer> arrived = new HashMap<>(); // since the last pass
+  private int removals = 1; // more than one while a backlog lasts
   private int most;
+  private long pausedUntil;
   private long countAgainAt;
   private long removed;
+  private long failures;
 
   private record Sent(Removal<?> removal, CompletableFuture<Outcome<Integer>> outcome) {}
 
@@ -106,6 +116,7 @@ public final class Expirer {
     this.nanoTime = nanoTime;
     this.writer = writer;
     countAgainAt = nanoTime.getAsLong();
+    pausedUntil = countAgainAt;
     long fitting = Math.min(usual.keys(), usual.bytes() / BYTES_OF_LONGEST_KEY);
     most = (int) Math.max(1, Math.min(MOST_AT_ONCE, fitting));
     rules.forEach(
@@ -116,7 +127,10 @@ public final class Expirer {
   /** Runs until the registrar has ended. */
   public void start() {
     thread.scheduleWithFixedDelay(
-        OutOfMemory.retrying(this::round), FIRST_ROUND_MILLIS, 1_000, TimeUnit.MILLISECONDS);
+        OutOfMemory.retrying(this::round),
+        FIRST_ROUND_MILLIS,
+        BETWEEN_ROUNDS_MILLIS,
+        TimeUnit.MILLISECONDS);
     writer.end().thenRun(thread::shutdown);
   }
 
@@ -134,6 +148,7 @@ public final class Expirer {
     for (int i = 0; i < MOST_ROUNDS_AT_ONCE && removed != before; i++) {
       before = removed;
       countAgainAt = nanoTime.getAsLong();
+      pausedUntil = countAgainAt;
       round();
     }
   }
@@ -143,26 +158,49 @@ public final class Expirer {
     return overdue;
   }
 
-  /** Makes passes until one has had room for all that was due. */
   void round() {
     scan();
-    Map<String, Integer> arrived = Map.of();
+    if (removals == 1) {
+      arrived.clear();
+    }
     try {
       probeIfFailing();
-      for (int removals = 1;
-          pass(removals, arrived);
-          removals = Math.min(4 * removals, MOST_REMOVALS)) {
-        arrived = scan();
-        count();
+      if (nanoTime.getAsLong() - pausedUntil < 0) {
+        pass(List.of()); // only saves the measured time
+      } else {
+        removeDue();
       }
-      scan();
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof RegistrarException)) {
         throw e;
       }
+      removals = 1;
       LOG.debug("nothing has expired this time; the writer reports why", e);
     }
     count();
+  }
+
+  /** Makes passes until one has had room for all that was due, or workers need a pause. */
+  private void removeDue() {
+    var thresholds = stalls.thresholds(kind -> writer.records().count(kind) > 0);
+    long workedMillis = 0;
+    do {
+      long begun = nanoTime.getAsLong();
+      long before = removed + failures;
+      removals = pass(queues.values()) ? Math.min(4 * removals, MOST_REMOVALS) : 1;
+      long now = nanoTime.getAsLong();
+      if (removed + failures > before && thresholds.getCount() > 0) {
+        workedMillis += TimeUnit.NANOSECONDS.toMillis(now - begun);
+        // The pause outlasts any extension of the retention that this round has caused.
+        long pause = Math.min(workedMillis, thresholds.getMax() + BETWEEN_ROUNDS_MILLIS);
+        pausedUntil = now + TimeUnit.MILLISECONDS.toNanos(pause);
+      }
+      arrived.clear();
+      scan();
+      if (removals > 1) {
+        count();
+      }
+    } while (removals > 1 && workedMillis < thresholds.getMin());
   }
 
   /** Only a commit shows that writes work again, and after a failure nobody else may try one. */
@@ -179,28 +217,26 @@ public final class Expirer {
     }
   }
 
-  /** Catches up with the records, and returns how many of each kind have arrived. */
-  private Map<String, Integer> scan() {
+  /** Catches up with the records, and counts how many of each kind have arrived. */
+  private void scan() {
     Records records = writer.records();
     if (records.count(Receipt.KIND) > 0) {
       queues.computeIfAbsent(
           Receipt.KIND,
           kind -> new ExpiryQueue<>(ExpiryRule.ofReceipts(), clock, stalls, writer.calls()));
     }
-    Map<String, Integer> arrived = new HashMap<>();
-    queues.forEach((kind, queue) -> arrived.put(kind, queue.catchUp(records)));
-    return arrived;
+    queues.forEach((kind, queue) -> arrived.merge(kind, queue.catchUp(records), Integer::sum));
   }
 
   /** Submits and awaits one pass of removals, and returns whether more records may be due. */
-  private boolean pass(int removals, Map<String, Integer> arrived) {
+  private boolean pass(Collection<ExpiryQueue<?>> served) {
     SortedSet<Duration> retentions = new TreeSet<>();
     queues.values().forEach(queue -> retentions.addAll(queue.ageing()));
     var note = clock.tick(writer.records(), retentions).map(writer::submit);
     List<Sent> sent = new ArrayList<>();
     boolean more = false;
-    for (Map.Entry<String, ExpiryQueue<?>> each : queues.entrySet()) {
-      more |= send(each.getValue(), removals, arrived.getOrDefault(each.getKey(), 0), sent);
+    for (ExpiryQueue<?> queue : served) {
+      more |= send(queue, sent);
     }
     boolean advanced = false;
     for (Sent one : sent) {
@@ -215,10 +251,10 @@ public final class Expirer {
   }
 
   /** A type's operation may fail, so each of its records gets a removal of its own. */
-  private boolean send(ExpiryQueue<?> queue, int removals, int arrived, List<Sent> sent) {
+  private boolean send(ExpiryQueue<?> queue, List<Sent> sent) {
     boolean singly = queue.rule.operation().isPresent();
     int usual = singly ? Math.max(1, Math.min(most, writer.capacity() / 4)) : most * removals;
-    int room = Math.max(usual, 2 * arrived);
+    int room = Math.max(usual, 2 * arrived.getOrDefault(queue.rule.type().kind(), 0));
     int size = singly ? 1 : most;
     List<Stamped> due = queue.due(room);
     for (int from = 0; from < due.size(); from += size) {
@@ -254,6 +290,7 @@ public final class Expirer {
   }
 
   private void failed(Removal<?> removal, Throwable why) {
+    failures++;
     removal.due().forEach(removal.queue()::failed);
     writer.calls().threw(Place.ON_EXPIRY, Causes.find(why, Throwable.class).orElse(why));
     RecordKey first = removal.queue().rule.type().key(removal.due().get(0).id());

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The records of one type, in the order in which they expire. It reads them all once, and later
- * only those that have changed. Used by one thread, except for {@link #stampIn} and {@link
- * #isInGrace}.
+ * only those that have changed. Used by one thread, except for {@link #stampIn}, {@link #extension}
+ * and {@link #isInGrace}.
  *
  * @param <V> the type of the values
  */
@@ -278,6 +278,10 @@ final class ExpiryQueue<V> {
           rule.type().key(id),
           fault);
     }
+  }
+
+  Duration extension() {
+    return stalls.extension(rule.type().kind());
   }
 
   boolean isInGrace() {

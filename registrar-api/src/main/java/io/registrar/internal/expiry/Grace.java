@@ -14,14 +14,39 @@ final class Grace {
   /** A worker that renews four times in each retention outlasts a stall of a quarter of it. */
   private static final int PARTS = 4;
 
+  /** How many turns in a long queue a renewal may need, since it can wait for others before it. */
+  private static final int TURNS = 16;
+
   private final long length;
   private final long threshold;
   private long begun;
   private double failing;
+  private long longestQueued;
+  private long queueCountsUntil;
 
   Grace(Duration grace, Duration retention) {
     length = Millis.of(grace);
     threshold = Math.max(LOWEST_THRESHOLD_MILLIS, Math.min(length, Millis.of(retention)) / PARTS);
+  }
+
+  long threshold() {
+    return threshold;
+  }
+
+  /** Notes for how long a caller's operation was in the queue. */
+  void queued(long millis, long now) {
+    if (millis > threshold) {
+      longestQueued = now < queueCountsUntil ? Math.max(longestQueued, millis) : millis;
+      queueCountsUntil = now + threshold;
+    }
+  }
+
+  /**
+   * For how long records outlast their retention, because renewals may be held up by a long queue.
+   * It has a bound, so that a leader that is always busy still removes the dead.
+   */
+  long extension(long now) {
+    return now < queueCountsUntil ? TURNS * longestQueued : 0;
   }
 
   boolean holds(long now) {

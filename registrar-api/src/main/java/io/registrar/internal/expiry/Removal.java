@@ -5,6 +5,7 @@ import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryQueue.Stamped;
 import io.registrar.record.RecordType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,7 +15,8 @@ import java.util.function.Function;
 
 /**
  * Removes records that were found due, and runs their type's operation. A record whose stamp has
- * changed meanwhile stays, and all stay if a stall has begun their grace anew.
+ * changed meanwhile stays, and so does one whose renewal a long queue may have held up. All stay if
+ * a stall has begun their grace anew.
  *
  * @param termEnd completes when the registrar that runs this has ended
  * @param <V> the type of the values
@@ -33,14 +35,20 @@ record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due, CompletableFuture<?> 
     if (queue.isInGrace()) {
       return 0;
     }
+    Duration extension = queue.extension();
     int removed = 0;
     for (Stamped one : due) {
-      if (isUnchanged(edit, one)) {
+      if ((extension.isZero() || lateness(edit, one).compareTo(extension) > 0)
+          && isUnchanged(edit, one)) {
         remove(edit, one);
         removed++;
       }
     }
     return removed;
+  }
+
+  private static Duration lateness(Draft edit, Stamped one) {
+    return Duration.between(one.stamp(), edit.now()).minus(one.retention());
   }
 
   private void remove(Draft edit, Stamped one) throws Refusal {

@@ -1,18 +1,23 @@
 package io.registrar.internal.expiry;
 
+import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.time.TermClock;
 import io.registrar.record.RecordType;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Measures the times in which the leader could take no writes, and so knows which types are in
  * their {@link Grace}. Writes either wait or they fail. They wait for a paused process, or for one
- * call that the watcher of calls has seen to last: an operation, a commit or a callback.
+ * call that the watcher of calls has seen to last: an operation, a commit or a callback. A long
+ * queue of short calls is no stall, and only {@linkplain #extension extends} the retention.
  *
  * <p>Each query first accounts for the time that has passed. After a pause, the answer therefore
  * does not depend on which thread wakes first. Thread-safe; no method blocks.
@@ -26,6 +31,7 @@ public final class Stalls {
   private final LongSupplier nanoTime;
   private final Map<String, Grace> graces = new HashMap<>();
 
+  private final long lowestThreshold;
   private volatile boolean failing;
   private volatile boolean forGood;
 
@@ -50,6 +56,7 @@ public final class Stalls {
         graces.put(type.kind(), new Grace(type.grace(), type.expiry().orElseThrow().retention()));
       }
     }
+    lowestThreshold = graces.values().stream().mapToLong(Grace::threshold).min().orElse(0);
   }
 
   /** Whether any type has a grace. */
@@ -64,6 +71,41 @@ public final class Stalls {
 
   public boolean lastsForGood() {
     return forGood;
+  }
+
+  /** Wraps a caller's operation as it is submitted, to measure its time in the queue. */
+  public <R> DraftOperation<R> measuringQueue(DraftOperation<R> operation) {
+    if (!matter()) {
+      return operation;
+    }
+    long submitted = nanoTime.getAsLong();
+    return edit -> {
+      long millis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - submitted);
+      if (millis > lowestThreshold) {
+        noteQueued(millis);
+      }
+      return operation.perform(edit);
+    };
+  }
+
+  private synchronized void noteQueued(long millis) {
+    if (countsWaits) {
+      graces.values().forEach(grace -> grace.queued(millis, clock.led()));
+    }
+  }
+
+  /** For how long the records of a kind now outlast their retention. */
+  synchronized Duration extension(String kind) {
+    Grace grace = graces.get(kind);
+    return Duration.ofMillis(grace == null ? 0 : grace.extension(clock.led()));
+  }
+
+  /** The longest waits, in milliseconds, that the workers of these kinds outlast. */
+  synchronized LongSummaryStatistics thresholds(Predicate<String> kinds) {
+    return graces.entrySet().stream()
+        .filter(it -> countsWaits && kinds.test(it.getKey()))
+        .mapToLong(it -> it.getValue().threshold())
+        .summaryStatistics();
   }
 
   /** A write has failed, or found the queue full. Writes count as failing until one commits. */

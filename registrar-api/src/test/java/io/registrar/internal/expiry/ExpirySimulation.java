@@ -55,7 +55,15 @@ final class ExpirySimulation {
     REPEATED_PUTS,
     WORKERS,
     STALLS,
-    HICCUPS
+    HICCUPS,
+    /** Workers share request threads, and each renews several leases one after another. */
+    SHARED_THREADS,
+    /** Many workers die at once, and their type's operation takes time. */
+    MASS_DEATH,
+    /** Callers submit many slow operations at once. */
+    BURSTS,
+    /** Callers keep the queue longer than a stall, all the time. */
+    LONG_QUEUE
   }
 
   /**
@@ -88,7 +96,10 @@ final class ExpirySimulation {
     clients = new SimulatedClients(random, time, retentions, leaseSeconds, sessionSeconds);
     workers = new SimulatedWorkers(random, time, oracle.living(), retentions);
     agents = new SimulatedAgents(random, time);
-    usual = new BatchSize(1 << 20, random.nextInt(1, 6));
+    usual =
+        new BatchSize(
+            1 << 20,
+            this.with.contains(With.MASS_DEATH) ? random.nextInt(20, 600) : random.nextInt(1, 6));
   }
 
   /** For how long all leaders together have led. */
@@ -128,7 +139,8 @@ final class ExpirySimulation {
     long origin = random.nextLong();
     LongSupplier nanoTime = () -> origin + (time.now() - begun) * speed;
     writer = new SimulatedWriter(time, oracle, records, term.commitMillis);
-    var library = new TermUnderTest(types, usual, wall, nanoTime, writer, ++terms);
+    long onExpiry = with.contains(With.MASS_DEATH) ? random.nextLong(1, 21) : 0;
+    var library = new TermUnderTest(types, usual, wall, nanoTime, writer, ++terms, onExpiry);
     surround(wall, library.ages(), library::afterOperation);
     if (term.clocks.hasOther) {
       boolean late = term.clocks != Clocks.TWO_RIGHT && random.nextBoolean();
@@ -160,6 +172,18 @@ final class ExpirySimulation {
       workers.start(writer);
     }
     SimulatedStalls stalls = new SimulatedStalls(random, time, writer, workers.line());
+    if (with.contains(With.SHARED_THREADS)) {
+      workers.startOnSharedThreads(writer);
+    }
+    if (with.contains(With.MASS_DEATH)) {
+      time.after(15_000, () -> workers.addDead(writer, random.nextInt(300, 1_000)));
+    }
+    if (with.contains(With.BURSTS)) {
+      stalls.bursts();
+    }
+    if (with.contains(With.LONG_QUEUE)) {
+      stalls.longQueue();
+    }
     if (with.contains(With.STALLS)) {
       stalls.anyAtAll();
     }

@@ -130,6 +130,44 @@ class ExpirySimulationTest {
 
   @Test
   @Search
+  void aBacklogOfRemovalsTakesNoLivingLeaseAndKeepsNoDeadOne() {
+    withBacklog(55_000, With.SHARED_THREADS, With.MASS_DEATH);
+  }
+
+  @Test
+  @Search
+  void burstsOfOperationsTakeNoLivingLeaseAndKeepNoDeadOne() {
+    withBacklog(30_000, With.WORKERS, With.SHARED_THREADS, With.BURSTS);
+  }
+
+  @Test
+  @Search
+  void aQueueThatStaysLongKeepsNoDeadWorkerForEver() {
+    withBacklog(75_000, With.WORKERS, With.LONG_QUEUE);
+  }
+
+  private static void withBacklog(long lateBy, With... with) {
+    forEachSeed(
+        15,
+        random -> {
+          ExpirySimulation world = simulation(random, with);
+          Runnable check =
+              () ->
+                  world.oracle.requireGone(
+                      "rule 6", SimulatedWorkers.KIND, 0, world.led(), kept -> kept + lateBy);
+          world.lead(
+              new Term(
+                  lateBy + 35_000,
+                  pick(random, RIGHT),
+                  End.KILLED,
+                  random.nextLong(1, 6),
+                  0,
+                  check));
+        });
+  }
+
+  @Test
+  @Search
   void whatIsDueGoesAlsoWhenTermsAreShort() {
     forEachSeed(
         30,

@@ -36,6 +36,26 @@ record SimulatedStalls(Random random, Timeline time, SimulatedWriter writer, lon
         });
   }
 
+  void bursts() {
+    time.repeat(
+        () -> random.nextLong(20_000, 30_000),
+        () -> {
+          for (int i = random.nextInt(300); i > 0; i--) {
+            writer.submitIfRoom(writer.taking(50));
+          }
+        });
+  }
+
+  void longQueue() {
+    for (long queued = 0; queued < line + 500; queued += 100) {
+      keepCalling();
+    }
+  }
+
+  private void keepCalling() {
+    writer.submitIfRoom(writer.taking(100)).thenRun(this::keepCalling);
+  }
+
   private void flap(int times) {
     if (times > 0) {
       long millis = random.nextLong(1, line);

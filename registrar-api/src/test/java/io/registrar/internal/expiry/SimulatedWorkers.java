@@ -1,10 +1,15 @@
 package io.registrar.internal.expiry;
 
+import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.SimulatedClients.Stamped;
 import io.registrar.record.RecordType;
 import io.registrar.spi.RecordKey;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 
@@ -18,6 +23,8 @@ final class SimulatedWorkers {
   private final Set<RecordKey> living;
   private final Map<RecordKey, Long> retentions;
   private final long retention;
+  private final Queue<Runnable> requests = new ArrayDeque<>();
+  private int freeThreads;
   private int workers;
 
   SimulatedWorkers(
@@ -53,6 +60,54 @@ final class SimulatedWorkers {
         });
   }
 
+  /** For a term in which no write fails. These workers never die. */
+  void startOnSharedThreads(SimulatedWriter writer) {
+    freeThreads = random.nextInt(1, 9);
+    for (int i = random.nextInt(5, 21); i > 0; i--) {
+      List<String> leases = new ArrayList<>();
+      for (int n = random.nextInt(1, 5); n > 0; n--) {
+        String id = "shared" + i + "-" + n;
+        living.add(type.key(id));
+        retentions.put(type.key(id), retention);
+        leases.add(id);
+      }
+      time.after(random.nextLong(line()), () -> renewInTurn(writer, leases, 0));
+    }
+  }
+
+  private void renewInTurn(SimulatedWriter writer, List<String> leases, int index) {
+    int next = (index + 1) % leases.size();
+    Runnable answered =
+        () -> {
+          freeThreads++;
+          serveNext();
+          time.after(next == 0 ? line() : 0, () -> renewInTurn(writer, leases, next));
+        };
+    requests.add(() -> writer.submitIfRoom(stamp(leases.get(index))).thenRun(answered));
+    serveNext();
+  }
+
+  private void serveNext() {
+    if (freeThreads > 0 && !requests.isEmpty()) {
+      freeThreads--;
+      requests.remove().run();
+    }
+  }
+
+  void addDead(SimulatedWriter writer, int count) {
+    for (int i = 0; i < count; i++) {
+      retentions.put(type.key("dead" + i), retention);
+      writer.submit(stamp("dead" + i));
+    }
+  }
+
+  private DraftOperation<Boolean> stamp(String id) {
+    return edit -> {
+      edit.put(type, new Stamped(id, edit.now()));
+      return true;
+    };
+  }
+
   private void hire(SimulatedWriter writer) {
     String id = "w" + workers++;
     living.add(type.key(id));
@@ -74,11 +129,7 @@ final class SimulatedWorkers {
       return;
     }
     writer
-        .submitIfRoom(
-            edit -> {
-              edit.put(type, new Stamped(id, edit.now()));
-              return true;
-            })
+        .submitIfRoom(stamp(id))
         .whenComplete(
             (outcome, failure) ->
                 time.after(

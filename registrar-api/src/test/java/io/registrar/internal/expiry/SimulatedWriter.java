@@ -36,6 +36,7 @@ final class SimulatedWriter {
   private long blockedUntil;
   private long failingUntil;
   private long fullUntil;
+  private long spent;
   private boolean ended;
 
   /** Whoever waits for it lets the simulation go on meanwhile. */
@@ -90,6 +91,14 @@ final class SimulatedWriter {
     submit(edit -> true);
   }
 
+  /** An operation that takes so long. */
+  DraftOperation<Boolean> taking(long millis) {
+    return edit -> {
+      spent += millis;
+      return true;
+    };
+  }
+
   /** Commits fail for so long, and change nothing. */
   void failFor(long millis) {
     failingUntil = Math.max(failingUntil, time.now() + millis);
@@ -102,7 +111,7 @@ final class SimulatedWriter {
 
   <R> CompletableFuture<Outcome<R>> submitIfRoom(DraftOperation<R> operation) {
     if (time.now() >= Math.max(fullUntil, blockedUntil)) {
-      return submit(operation);
+      return submit(stalls.map(it -> it.measuringQueue(operation)).orElse(operation));
     }
     if (time.now() < fullUntil) { // otherwise the caller waits for the block, and then gives up
       stalls.ifPresent(Stalls::failed);
@@ -147,7 +156,11 @@ final class SimulatedWriter {
     List<Change> changes = new ArrayList<>();
     List<Runnable> answers = new ArrayList<>();
     boolean changed = false;
+    spent = 0;
     for (Queued<?> queued : unanswered) {
+      if (spent > 250) { // as BatchFiller does
+        break;
+      }
       Draft edit = around.begin(after);
       try {
         answers.add(queued.decide(edit));
@@ -166,7 +179,7 @@ final class SimulatedWriter {
           oracle.committed(changes);
         };
     callBegun = time.now();
-    time.after(commitMillis, () -> commit(answers, writes));
+    time.after(spent + commitMillis, () -> commit(answers, writes));
   }
 
   private void commit(List<Runnable> answers, boolean writes) {

@@ -33,14 +33,15 @@ final class TermUnderTest {
       Clock wall,
       LongSupplier nanoTime,
       SimulatedWriter writer,
-      int number) {
+      int number,
+      long onExpiryMillis) {
     this.writer = writer;
     writer.takeOver(it -> TimeLedger.handedOn(it, "" + (number - 1), Optional.of("" + number)));
     List<String> kinds = new ArrayList<>(List.of(Receipt.KIND));
     List<ExpiryRule<?>> rules = new ArrayList<>();
     for (RecordType<?> type : types) {
       kinds.add(type.kind());
-      rules.add(ruleOf(type));
+      rules.add(ruleOf(type, onExpiryMillis));
     }
     ClockLags lags = ClockLags.of(writer.records(), nanoTime, writer::submit);
     clock = new MeasuringClock(wall, nanoTime, lags, writer.records(), "" + number, kinds);
@@ -83,9 +84,13 @@ final class TermUnderTest {
             });
   }
 
-  private static <V> ExpiryRule<V> ruleOf(RecordType<V> type) {
+  private <V> ExpiryRule<V> ruleOf(RecordType<V> type, long millis) {
     RecordType.Expiry<V> when = type.expiry().orElseThrow();
-    return new ExpiryRule<>(type, when.stamp(), any -> when.retention(), Optional.empty());
+    return new ExpiryRule<>(
+        type,
+        when.stamp(),
+        any -> when.retention(),
+        millis == 0 ? Optional.empty() : Optional.of(any -> writer.taking(millis)));
   }
 
   Ages ages() {
