@@ -15,6 +15,7 @@ import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Uninterruptibly;
 import io.registrar.testing.ForwardingStorage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,16 @@ class CandidacyTest {
 
   @Test
   void anElectionThatTakesLongerThanARoundIsWon() {
-    try (LeaderElector elector = start("m1", () -> slow(memory.open()))) {
+    try (LeaderElector elector = start("m1", () -> slow(memory.open(), Optional.empty()))) {
+      await().atMost(SOON).until(() -> elector.registrar().isPresent());
+    }
+  }
+
+  @Tag("slow")
+  @Test
+  void aSlowElectionIsWonAlthoughARivalSeemsToLeadAfterEachRound() {
+    Optional<Candidate> rival = Optional.of(new Candidate("rival", "m2"));
+    try (LeaderElector elector = start("m1", () -> slow(memory.open(), rival))) {
       await().atMost(SOON).until(() -> elector.registrar().isPresent());
     }
   }
@@ -70,7 +80,7 @@ class CandidacyTest {
   }
 
   /** Its election needs twelve seconds in one campaign, as one that waits for slow disks. */
-  private static Storage slow(Storage storage) throws StorageException {
+  private static Storage slow(Storage storage, Optional<Candidate> rival) throws StorageException {
     Election election = storage.election();
     return new ForwardingStorage(storage) {
       @Override
@@ -79,6 +89,7 @@ class CandidacyTest {
           @Override
           public Optional<Leadership> campaign(Candidate candidate, Duration timeout)
               throws StorageException {
+            rival.ifPresent(any -> Uninterruptibly.sleep(Duration.ofMillis(500)));
             return timeout.toSeconds() < 12
                 ? Optional.empty()
                 : election.campaign(candidate, timeout);
@@ -86,7 +97,8 @@ class CandidacyTest {
 
           @Override
           public Optional<Candidate> leader(Duration timeout) throws StorageException {
-            return election.leader(timeout);
+            rival.ifPresent(any -> Uninterruptibly.sleep(Duration.ofMillis(1_200)));
+            return rival;
           }
         };
       }
