@@ -280,6 +280,9 @@ public final class Registrar implements AutoCloseable {
    * Terminates the registrar. Earlier submissions are still committed and answered; later ones are
    * rejected. Blocks until done, for at most the store timeout per batch. An operation that blocks
    * holds it up, until the operation limit if there is one. Idempotent.
+   *
+   * <p><b>Do not close a registrar that a {@code LeaderElector} has given you</b>, as
+   * try-with-resources would: that gives up the lead. The elector closes it when the term ends.
    */
   @Override
   public void close() {

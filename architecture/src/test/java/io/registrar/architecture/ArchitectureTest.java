@@ -238,8 +238,9 @@ class ArchitectureTest {
       slices().matching("io.registrar.admin.(**)").should().beFreeOfCycles();
 
   /**
-   * They show that the public API is enough for an embedder, and for a backend's author. The one
-   * exception is for the starter's gate, which turns writes away before the elector does.
+   * They show that the public API is enough for an embedder, and for a backend's author. The
+   * exceptions are for the starter, which supplies its listeners late, and turns writes away before
+   * the elector does.
    */
   @ArchTest
   static final ArchRule examplesAndIntegrationsUseNoInternalType =
@@ -256,7 +257,7 @@ class ArchitectureTest {
           .dependOnClassesThat(
               resideInAPackage("io.registrar..internal..")
                   .and(resideOutsideOfPackage("io.registrar.spring.."))
-                  .and(not(simpleName("StagedStop"))));
+                  .and(not(simpleName("StagedStop").or(simpleName("ListenerList")))));
 
   @ArchTest
   static final ArchRule theStartersPartsDoNotKnowItsConfigurations =

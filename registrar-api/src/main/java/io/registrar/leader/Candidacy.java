@@ -130,12 +130,16 @@ final class Candidacy {
     }
   }
 
-  /** Waits while a takeover would only fence the others and fail, unless a repair is pending. */
+  /** Waits while this master stays out, or a takeover would only fence the others and fail. */
   void awaitChance() throws UnfitRegistryException, InterruptedException {
-    while (!restartThreads().mayCampaign() && !state.repair().isAsked()) {
+    while (!mayTakeOver(restartThreads())) {
       state.copy().refresh(Duration.ZERO);
       stepDownSignal.pause(POLL_MILLIS);
     }
+  }
+
+  private boolean mayTakeOver(Standing now) {
+    return !now.staysOut() && (now.mayCampaign() || state.repair().isAsked());
   }
 
   private void awaitTurn(HoldBack holdBack) throws UnfitRegistryException, InterruptedException {
@@ -196,7 +200,7 @@ final class Candidacy {
   Optional<Leadership> campaignNow(Election election)
       throws StorageException, InterruptedException {
     try {
-      return campaignFor(ROUND, election);
+      return state.standing().staysOut() ? Optional.empty() : campaignFor(ROUND, election);
     } catch (UnavailableException e) {
       LOG.warn("the election on the move's target is unreachable: {}", e.getMessage());
       return Optional.empty();

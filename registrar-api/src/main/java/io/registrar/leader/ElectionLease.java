@@ -64,6 +64,19 @@ final class ElectionLease {
     return lost;
   }
 
+  /** Whether the lease surely holds now. It does not while it is being regained. Does not block. */
+  boolean holds() {
+    try {
+      return !held().awaitEnd(Duration.ZERO);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (RuntimeException e) {
+      LOG.debug("cannot ask the lease; the warnings say that the election has thrown", e);
+      return false;
+    }
+  }
+
   /** The end of a term whose lease is {@link #lost}. */
   TermEnd whyLost() {
     try {

@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.leader.internal.ListenerList;
 import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
@@ -12,6 +13,7 @@ import io.registrar.spi.internal.MasterIds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +33,8 @@ public final class ElectorBuilder {
   private final Path workDirectory;
   private final Function<ElectorBuilder, StorageSource> source;
   private Consumer<RegistrarOptions.Builder> adjust = options -> {};
-  private LeaderListener listener = registrar -> {};
+  private final List<LeaderListener> replaced = new ArrayList<>();
+  private LeaderListener listener = LeaderListener.all();
   private RegistryName name = RegistryName.DEFAULT;
   private CompletableFuture<String> address = CompletableFuture.completedFuture("");
   private OptionSpelling spelling = OptionSpelling.KEYS;
@@ -43,6 +46,7 @@ public final class ElectorBuilder {
   private Duration copyAge = ElectorSettings.COPY_AGE;
   private Duration patience = ElectorSettings.DEFAULT_PATIENCE;
   private Optional<CrashAddress> crashDetection = Optional.empty();
+  Duration lateRunLimit = LateRuns.LIMIT;
 
   ElectorBuilder(String storage, Path workDirectory, Map<String, String> options) {
     this.storage = storage;
@@ -75,8 +79,12 @@ public final class ElectorBuilder {
     return options(options -> options.types(more));
   }
 
-  /** Sets who is told when this master begins and ceases to lead. */
+  /**
+   * Sets who is told when this master begins and ceases to lead. A second call replaces the first,
+   * with a warning in the log; combine several listeners with {@link LeaderListener#all}.
+   */
   public ElectorBuilder listener(LeaderListener told) {
+    replaced.add(listener);
     listener = Objects.requireNonNull(told, "listener");
     return this;
   }
@@ -220,9 +228,27 @@ public final class ElectorBuilder {
             patience,
             address,
             awaitsRepair,
-            crashDetection);
+            crashDetection,
+            lateRunLimit);
     settings.registrar().witness().map(Witness::file).ifPresent(ElectorBuilder::warnOfOtherWitness);
+    warnOfDropped(LeaderListener.all(replaced.toArray(LeaderListener[]::new)), listener);
     return LeaderElector.begin(source.apply(this), settings, listener);
+  }
+
+  /** A framework supplies its listeners only just before the address. */
+  private void warnOfDropped(LeaderListener earlier, LeaderListener last) {
+    address.thenRun(
+        () -> {
+          List<LeaderListener> dropped = new ArrayList<>(ListenerList.flatten(earlier));
+          dropped.removeAll(ListenerList.flatten(last));
+          if (!dropped.isEmpty()) {
+            LoggerFactory.getLogger(ElectorBuilder.class)
+                .warn(
+                    "a later call of listener(...) has replaced {}, which the elector will not call; to have"
+                        + " several listeners, pass LeaderListener.all(first, second)",
+                    dropped);
+          }
+        });
   }
 
   /** A witness under the default name is not adopted, because it may be another registry's. */

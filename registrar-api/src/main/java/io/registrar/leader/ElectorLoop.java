@@ -86,6 +86,7 @@ final class ElectorLoop {
   private void onTimer() {
     pauseDetector.woken(System.nanoTime());
     term.ifPresent(Term::endIfBeyondLimit);
+    state.lateRuns.overdue().ifPresent(any -> stepDownSignal.set());
   }
 
   /** Returns the registrar, or empty once the current term has been told to end. */
@@ -185,6 +186,7 @@ final class ElectorLoop {
       LOG.error("unexpected failure in the elector", e);
     } finally {
       try {
+        end = state.lateRuns.overdue().orElse(end);
         state.standing.report(new StandingEvent.ElectorEnded(end.explanation(), end.cause()));
         crashDetection.ifPresent(CrashDetection::close); // safe now that no lease is held
       } finally {
@@ -206,6 +208,7 @@ final class ElectorLoop {
         return why;
       }
       state.standing.report(new StandingEvent.AttemptEnded(why.explanation()));
+      state.lateRuns.trouble().ifPresent(late -> warning.warn("a task is late", late));
       if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
         standBy();
         continue;
@@ -221,7 +224,7 @@ final class ElectorLoop {
       state.keepWarm();
       standBy();
       stepDownSignal.pause(backoff.nextMillis());
-      if (why.reason() == LeaderEnd.Reason.RESIGNED && elects()) {
+      if (why.reason() == LeaderEnd.Reason.RESIGNED && state.election().isPresent()) {
         candidacy.yieldToOthers();
       }
     }
@@ -327,7 +330,7 @@ final class ElectorLoop {
     try (StandingCell.Reporter reporter = state.standing.reporter()) {
       Registrar registrar = Takeover.run(state, storage, moved, reporter);
       try {
-        return lead(new Term(registrar, reporter, lease, listener, options.afterLostLead()));
+        return lead(new Term(registrar, reporter, lease, options.afterLostLead()));
       } catch (RuntimeException | Error e) {
         registrar.close();
         throw e;
@@ -352,7 +355,7 @@ final class ElectorLoop {
       state.terms().begin();
       state.changed();
       crashDetection.ifPresent(detection -> detection.publish(now.registrar()));
-      TermEnd why = now.serve();
+      TermEnd why = now.serve(listener, state.lateRuns);
       state.terms().end(why.reason());
       state.standing.report(new StandingEvent.AttemptEnded(why.explanation()));
       backoff.led(System.nanoTime() - begun);
@@ -371,13 +374,10 @@ final class ElectorLoop {
     justMoved = Optional.of(records);
   }
 
-  private boolean elects() {
-    return state.election().isPresent();
-  }
-
   private void standBy() {
     if (!standsBy) {
       standsBy = true;
+      LOG.info("{} stands by", candidacy.name());
       state.terms().standBy();
       state.calls.run(Place.LEADER_LISTENER, listener::standBy);
     }

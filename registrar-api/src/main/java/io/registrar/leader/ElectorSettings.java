@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param address nothing is opened before it is known
  * @param awaitsRepair whether an unreadable record makes the elector stand by, rather than end
+ * @param lateRunLimit {@link LateRuns#LIMIT}, except in tests
  */
 record ElectorSettings(
     RegistrarOptions registrar,
@@ -19,7 +20,8 @@ record ElectorSettings(
     Duration patience,
     CompletableFuture<String> address,
     boolean awaitsRepair,
-    Optional<CrashAddress> crashDetection) {
+    Optional<CrashAddress> crashDetection,
+    Duration lateRunLimit) {
   static final Duration COPY_AGE = Duration.ofSeconds(5);
   static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(5);
 

@@ -51,6 +51,7 @@ final class ElectorState implements ElectorView {
   final ForeignCalls calls;
   final Observers observers;
   final HealthMonitor monitor;
+  final LateRuns lateRuns;
   final OtherApplication otherApplication;
   final List<Supplier<Optional<String>>> addedWarnings = new CopyOnWriteArrayList<>();
   final StandingCell standing;
@@ -78,7 +79,9 @@ final class ElectorState implements ElectorView {
     observers = new Observers(calls);
     copy = new LocalCopy(standing);
     otherApplication = new OtherApplication(settings.registrar().master(), copy);
-    monitor = new HealthMonitor(calls.watcher, options.storeTimeout());
+    lateRuns = new LateRuns(settings.lateRunLimit());
+    addedWarnings.add(lateRuns::trouble);
+    monitor = new HealthMonitor(calls.watcher, lateRuns, options.storeTimeout());
     standing.completeWith(reported -> monitor.complete(withCopy(reported)));
     observers.add(settings.registrar().observer());
   }

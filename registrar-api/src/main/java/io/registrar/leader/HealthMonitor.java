@@ -31,11 +31,13 @@ final class HealthMonitor implements AutoCloseable {
   private final ScheduledExecutorService disk = Daemons.scheduler("leader-file-check");
   private final DeduplicatedWarning deletion = new DeduplicatedWarning(LOG);
   private final CallWatcher watcher;
+  private final LateRuns lateRuns;
   private final Duration storeTimeout;
   private volatile Optional<Path> deleted = Optional.empty();
   private final Collection<StandingEvent> declared = new ConcurrentLinkedQueue<>();
 
-  HealthMonitor(CallWatcher watcher, Duration storeTimeout) {
+  HealthMonitor(CallWatcher watcher, LateRuns lateRuns, Duration storeTimeout) {
+    this.lateRuns = lateRuns;
     this.watcher = watcher;
     this.storeTimeout = storeTimeout;
   }
@@ -80,6 +82,13 @@ final class HealthMonitor implements AutoCloseable {
             .outOfOrder()
             .map(call -> reported.after(new StandingEvent.CallBlocked(troubleOf(call))))
             .orElse(reported);
+    now =
+        lateRuns
+            .trouble()
+            .map(Trouble.Kind.LATE_RUN::of)
+            .map(StandingEvent.CallBlocked::new)
+            .map(now::after)
+            .orElse(now);
     for (StandingEvent event : declared) {
       now = now.after(event);
     }

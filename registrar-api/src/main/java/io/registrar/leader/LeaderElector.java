@@ -137,7 +137,8 @@ public class LeaderElector implements AutoCloseable {
   }
 
   /**
-   * Waits until this master leads, as the only instance on a disk soon does.
+   * Waits until this master leads, as the only instance on a disk soon does. Do not close the
+   * result: that gives up the lead.
    *
    * @throws UnavailableException if the time is up or the elector has ended, and at once if it
    *     cannot read a record that has not been repaired; the message says why
@@ -148,7 +149,7 @@ public class LeaderElector implements AutoCloseable {
 
   /**
    * The registrar, present from just before {@link LeaderListener#startLeading} until this master
-   * must stop leading. Does not block.
+   * must stop leading. Do not close it: that gives up the lead. Does not block.
    */
   public Optional<Registrar> registrar() {
     return loop.registrar();

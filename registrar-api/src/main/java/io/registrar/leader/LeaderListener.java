@@ -1,7 +1,9 @@
 package io.registrar.leader;
 
 import io.registrar.Registrar;
+import io.registrar.leader.internal.ListenerList;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * [For embedders] Callbacks by which a {@link LeaderElector} tells the master to start and stop
@@ -14,9 +16,21 @@ import java.time.Duration;
 public interface LeaderListener {
   /**
    * A listener that runs a task again and again while its master leads: at once when a term begins,
-   * and then a pause after the end of each run. A run that throws is logged, shows in {@link
-   * LeaderElector#warnings}, and is followed by the next. Only an {@link OutOfMemoryError} ends the
-   * elector.
+   * and then a pause after the end of each run. This is no schedule: each new leader begins anew.
+   *
+   * <ul>
+   *   <li>A run begins only while the lease holds, but may outlast it. Its work outside the
+   *       registry is not fenced, and may be done again by the next leader.
+   *   <li>A run that throws is logged, shows in {@link LeaderElector#warnings}, and is followed by
+   *       the next. An {@link OutOfMemoryError} ends the elector.
+   *   <li>A run is interrupted when its term ends. With {@link LeaderElector#holdLead} it can
+   *       finish before a hand-over or a stop. Give sockets timeouts, because they ignore
+   *       interrupts.
+   *   <li>If a run has not returned 10 seconds after that, its master stands by, out of order and
+   *       out of the election, until it does. After five minutes the elector ends. It ends after
+   *       the 10 seconds if the storage has no election, with {@link AfterLostLead#EXIT}, or if you
+   *       have wrapped this listener in one of your own.
+   * </ul>
    *
    * <pre>{@code
    * builder.listener(LeaderListener.every(Duration.ofSeconds(5), registrar -> sendMail(registrar)));
@@ -26,6 +40,19 @@ public interface LeaderListener {
    */
   static LeaderListener every(Duration pause, LeaderTask task) {
     return new PeriodicListener(pause, task);
+  }
+
+  /**
+   * Combines listeners, such as several {@linkplain #every periodic tasks}. Each gets its own
+   * thread in each term, and has the same rights and limits as if it were the only one. Give the
+   * result to {@link ElectorBuilder#listener} or to this method; it cannot be wrapped in a listener
+   * of your own.
+   *
+   * @since 1.4.0
+   */
+  static LeaderListener all(LeaderListener... listeners) {
+    List<LeaderListener> members = List.of(listeners);
+    return new ListenerList(() -> members);
   }
 
   /**

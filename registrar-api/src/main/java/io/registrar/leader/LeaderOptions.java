@@ -86,6 +86,13 @@ public final class LeaderOptions {
 
   ElectorSettings settings() {
     return new ElectorSettings(
-        registrar, afterLostLead, copyAge, patience, address, false, Optional.empty());
+        registrar,
+        afterLostLead,
+        copyAge,
+        patience,
+        address,
+        false,
+        Optional.empty(),
+        LateRuns.LIMIT);
   }
 }

@@ -6,8 +6,8 @@ import io.registrar.Registrar;
 @FunctionalInterface
 public interface LeaderTask {
   /**
-   * Does the work once. It is interrupted when the term ends, and must then return within 10
-   * seconds.
+   * Does the work once. It is interrupted when the term ends, and should then return soon; {@link
+   * LeaderListener#every} has the limits.
    *
    * @param registrar that of the current term
    */

@@ -1,6 +1,5 @@
 package io.registrar.leader;
 
-import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.calls.Place;
@@ -14,40 +13,53 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread {@code leader}, which calls one term's {@code startLeading} and {@code stopLeading}.
+ * The thread that calls one listener's {@code startLeading} and {@code stopLeading} in one term.
  */
 final class ListenerThread {
   private static final Logger LOG = LoggerFactory.getLogger(ListenerThread.class);
 
-  private final LeaderListener listener;
-  private final Registrar registrar;
+  private static final ThreadLocal<Term> TERM = new ThreadLocal<>();
+
+  final LeaderListener listener;
+  private final Term term;
+
   private final LeadingRegistrar inner;
   private final TermEnding ending;
   private final AfterLostLead choice;
-  private final Thread thread = Daemons.unstarted("leader", this::lead);
+  private final Thread thread;
   private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
   private final CompletableFuture<Boolean> returned = new CompletableFuture<>();
   private boolean starting = true; // guarded by this
 
-  ListenerThread(
-      LeaderListener listener, Registrar registrar, TermEnding ending, AfterLostLead choice) {
+  ListenerThread(String name, LeaderListener listener, Term term, AfterLostLead choice) {
     this.listener = listener;
-    this.registrar = registrar;
-    this.inner = TopPackage.access().behind(registrar);
-    this.ending = ending;
+    this.term = term;
+    this.inner = TopPackage.access().behind(term.registrar());
+    this.ending = term.ending;
     this.choice = choice;
+    this.thread = Daemons.unstarted(name, this::lead);
+  }
+
+  /** The term whose listener runs on the calling thread, however that listener was wrapped. */
+  static Optional<Term> currentTerm() {
+    return Optional.ofNullable(TERM.get());
   }
 
   void start() {
     thread.start();
   }
 
-  boolean isCurrent() {
-    return Thread.currentThread() == thread;
+  boolean hasReturned() {
+    return returned.isDone();
   }
 
-  /** Interrupts {@code startLeading}, and waits for {@code stopLeading}; empty if all went well. */
-  Optional<TermEnd> stop(Duration limit) {
+  /**
+   * Interrupts {@code startLeading}. The result completes within the limit, and is empty if all
+   * went well. Does not block.
+   *
+   * @param tasksMayBeLate whether it is no fault if a periodic task's run exceeds the limit
+   */
+  CompletableFuture<Optional<TermEnd>> stop(Duration limit, boolean tasksMayBeLate) {
     synchronized (this) {
       if (starting) {
         thread.interrupt();
@@ -56,15 +68,22 @@ final class ListenerThread {
     CallSlot call = inner.calls().slot();
     call.enter(Place.LEADER_LISTENER, thread, Duration.ZERO);
     returned.thenRun(call::close);
-    String late = "it has not stopped leading within " + limit.toSeconds() + " seconds";
-    TermEnd stuck = TermEnd.fault("in the master", new IllegalStateException(late));
-    return stopped
-        .completeOnTimeout(Optional.of(stuck), limit.toNanos(), TimeUnit.NANOSECONDS)
-        .join();
+    boolean isTask = listener instanceof PeriodicListener;
+    String late =
+        (isTask ? listener + " has not returned" : "it has not stopped leading")
+            + " within "
+            + limit.toSeconds()
+            + " seconds";
+    Optional<TermEnd> ifLate =
+        isTask && tasksMayBeLate
+            ? Optional.empty()
+            : Optional.of(TermEnd.fault("in the master", new IllegalStateException(late)));
+    return stopped.completeOnTimeout(ifLate, limit.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   private void lead() {
     try {
+      TERM.set(term);
       startLeading();
       synchronized (this) { // prevents further interrupts
         starting = false;
@@ -78,7 +97,7 @@ final class ListenerThread {
 
   private void startLeading() {
     try {
-      listener.startLeading(registrar);
+      listener.startLeading(term.registrar());
     } catch (Throwable e) {
       try {
         if (inner.isFailing()) {
@@ -98,6 +117,7 @@ final class ListenerThread {
   private void stopLeading(TermEnd why) {
     try {
       listener.stopLeading(why.end(choice));
+      returned.complete(true); // first, or the elector could take it for late
       stopped.complete(Optional.empty());
     } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
       try {

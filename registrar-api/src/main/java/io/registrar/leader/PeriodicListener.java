@@ -1,54 +1,89 @@
 package io.registrar.leader;
 
 import io.registrar.Registrar;
-import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.calls.Place;
 import io.registrar.internal.commit.LeadingRegistrar;
 import io.registrar.internal.commit.TopPackage;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Repeats a task for as long as a term lasts, whatever becomes of a single run. */
-record PeriodicListener(Duration pause, LeaderTask task) implements LeaderListener {
+final class PeriodicListener implements LeaderListener {
   private static final Logger LOG = LoggerFactory.getLogger(PeriodicListener.class);
+  private static final Duration LEASE_POLL = Duration.ofMillis(20);
 
-  PeriodicListener {
-    Objects.requireNonNull(task, "task");
+  private final Duration pause;
+  private final LeaderTask task;
+  private final String name;
+
+  PeriodicListener(Duration pause, LeaderTask task) {
+    this.task = Objects.requireNonNull(task, "task");
     if (pause.isNegative() || pause.isZero()) {
       throw new IllegalArgumentException("the pause between runs must be positive, not " + pause);
     }
+    this.pause = pause;
+    // A lambda has no name of its own, so messages name the caller of LeaderListener.every.
+    String origin =
+        StackWalker.getInstance()
+            .walk(frames -> frames.skip(2).findFirst())
+            .map(it -> " from " + it)
+            .orElse("");
+    Class<?> type = task.getClass();
+    this.name = "the periodic task" + (type.isSynthetic() ? "" : " " + type.getName()) + origin;
   }
 
   @Override
   public void startLeading(Registrar registrar) throws InterruptedException {
-    LeadingRegistrar term = TopPackage.access().behind(registrar);
-    DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
-    while (!isEnding(term)) {
-      try {
-        task.run(registrar);
-        warning.ended("the leader's periodic task works again");
-      } catch (OutOfMemoryError e) {
-        throw e;
-      } catch (Throwable e) { // an overflow of the stack would end each successor too
-        if (isEnding(term)) {
-          LOG.debug("the periodic task has ended with its term", e);
-        } else {
-          term.calls().threw(Place.PERIODIC_TASK, e);
-          warning.warn("the leader's periodic task has failed, and runs again", e);
+    LeadingRegistrar inner = TopPackage.access().behind(registrar);
+    // Empty if an embedder calls this on a thread of its own, which it stops with an interrupt.
+    Optional<Term> term = ListenerThread.currentTerm();
+    BooleanSupplier over =
+        () ->
+            term.map(Term::isOver).orElseGet(inner::sparesTheSilent)
+                || inner.isFailing()
+                || inner.hasTerminated();
+    try (TaskFailures failures = new TaskFailures(name, LOG, inner.calls())) {
+      while (!over.getAsBoolean()) {
+        boolean mayRun = term.map(Term::holdsLease).orElse(true);
+        if (mayRun && !over.getAsBoolean()) {
+          runOnce(registrar, over, failures);
         }
-      }
-      // A run may swallow the term's interrupt, or leave one of its own. So the term is asked.
-      Thread.interrupted();
-      if (!isEnding(term)) {
-        TimeUnit.NANOSECONDS.sleep(TimeUnit.NANOSECONDS.convert(pause));
+        term.ifPresent(it -> it.awaitEnd(mayRun ? pause : LEASE_POLL));
+        // A run may swallow the term's interrupt, or leave one of its own. So the term is asked.
+        Thread.interrupted();
+        if (term.isEmpty() && !over.getAsBoolean()) {
+          TimeUnit.NANOSECONDS.sleep(TimeUnit.NANOSECONDS.convert(pause));
+        }
       }
     }
   }
 
-  private static boolean isEnding(LeadingRegistrar term) {
-    return term.sparesTheSilent() || term.isFailing() || term.hasTerminated();
+  private void runOnce(Registrar registrar, BooleanSupplier over, TaskFailures failures) {
+    try {
+      task.run(registrar);
+      failures.succeeded();
+    } catch (OutOfMemoryError e) {
+      throw e;
+    } catch (Throwable e) { // an overflow of the stack would end each successor too
+      if (over.getAsBoolean()) {
+        LOG.warn(
+            "{} was in mid-run when its term ended, so the next leader may repeat its work"
+                + " (holdLead() lets a run finish before a stop): {}",
+            name,
+            e.toString());
+        LOG.debug("where the run has ended", e);
+      } else {
+        failures.failed(e);
+      }
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name;
   }
 }

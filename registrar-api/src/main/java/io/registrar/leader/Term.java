@@ -26,7 +26,7 @@ final class Term {
   final TermEnding ending;
   private final Registrar registrar;
   private final Optional<ElectionLease> lease;
-  private final ListenerThread listener;
+  private final CountDownLatch ended = new CountDownLatch(1);
   private final AfterLostLead choice;
   private volatile Optional<PendingMove> move = Optional.empty();
 
@@ -34,13 +34,12 @@ final class Term {
       Registrar registrar,
       StandingCell.Reporter reporter,
       Optional<ElectionLease> lease,
-      LeaderListener listener,
       AfterLostLead choice) {
     this.registrar = registrar;
     this.lease = lease;
     this.choice = choice;
     this.ending = new TermEnding(TopPackage.access().behind(registrar), reporter, lease);
-    this.listener = new ListenerThread(listener, registrar, ending, choice);
+    ending.over.thenRun(ended::countDown);
   }
 
   Registrar registrar() {
@@ -52,14 +51,24 @@ final class Term {
     return ending.over.isDone();
   }
 
+  /** Waits through any interrupt, and returns whether the term has ended. */
+  boolean awaitEnd(Duration timeout) {
+    return Uninterruptibly.await(Deadline.after(timeout), ended::await);
+  }
+
+  /** Whether the lease holds by the clock; true without an election. Does not block. */
+  boolean holdsLease() {
+    return lease.map(ElectionLease::holds).orElse(true);
+  }
+
   /** Whether the storage has an election to choose a successor. */
   boolean canBeHandedOver() {
     return lease.isPresent();
   }
 
-  /** Whether the caller is the listener's thread, which the term waits for. */
+  /** Whether the caller is a listener's thread, which the term waits for. */
   boolean isCalledByMaster() {
-    return listener.isCurrent();
+    return ListenerThread.currentTerm().equals(Optional.of(this));
   }
 
   /** Ends the term; the first reason wins. Does not block. */
@@ -136,20 +145,19 @@ final class Term {
   }
 
   /** Leads until the term has ended and its resources are released. */
-  TermEnd serve() {
+  TermEnd serve(LeaderListener listener, LateRuns lateRuns) {
     if (lease.isPresent() && !isOver()) {
       Daemons.start("leader-check", this::confirmWhileIdle);
     }
-    return ending.finish(listener);
+    return ending.finish(new TermListeners(listener, this, choice, lateRuns));
   }
 
   /** A lease survives a rollback of its storage, so an idle leader would serve lost records. */
   private void confirmWhileIdle() {
-    CountDownLatch ended = new CountDownLatch(1);
-    ending.over.thenRun(ended::countDown);
+
     long version = registrar.registry().version();
     try {
-      while (!Uninterruptibly.await(Deadline.after(IDLE_CHECK), ended::await)) {
+      while (!awaitEnd(IDLE_CHECK)) {
         if (registrar.registry().version() == version) {
           confirm();
         }

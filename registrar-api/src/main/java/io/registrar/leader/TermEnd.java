@@ -48,6 +48,14 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   static final TermEnd RESIGNED =
       new TermEnd(Reason.RESIGNED, "it has handed over", Remedy.TRY_AGAIN, Optional.empty());
 
+  static final TermEnd REGISTRAR_CLOSED =
+      new TermEnd(
+          Reason.RESIGNED,
+          "its registrar was closed by the application, as by try-with-resources; leave that to the"
+              + " elector, or call handOver()",
+          Remedy.TRY_AGAIN,
+          Optional.empty());
+
   static final TermEnd HANDED_OVER =
       new TermEnd(Reason.RESIGNED, "it has handed over", Remedy.STAND_BY, Optional.empty());
 
@@ -75,7 +83,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   static TermEnd of(Termination end) {
     Optional<Throwable> cause = end.cause().map(Throwable.class::cast);
     return switch (end.reason()) {
-      case CLOSED -> RESIGNED; // by the master itself
+      case CLOSED -> REGISTRAR_CLOSED;
       case FENCED -> new TermEnd(Reason.LOST_LEAD, end.explanation(), Remedy.TRY_AGAIN, cause);
       case OUTCOME_UNKNOWN ->
           new TermEnd(Reason.OUTCOME_UNKNOWN, end.explanation(), Remedy.OPEN_AGAIN, cause);

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>{@link #awaitHolds}: a term that ends of its own will first lets work under holds finish.
  *   <li>{@link #begin}: it takes no more requests, and so punishes nobody's silence.
- *   <li>{@link #finish}: the listener stops.
+ *   <li>{@link #finish}: the listeners stop.
  *   <li>The registrar commits what is queued, and closes.
  *   <li>The lease is released, when no commit is in flight any more.
  * </ol>
@@ -100,15 +100,14 @@ final class TermEnding {
     return first;
   }
 
-  /** Starts the listener, unless the term is over already. Then waits for step 2, and goes on. */
-  TermEnd finish(ListenerThread listener) {
+  /** Starts the listeners, unless the term is over already. Then waits for step 2, and goes on. */
+  TermEnd finish(TermListeners listeners) {
     try {
       if (over.isDone()) {
         return over.join();
       }
-      listener.start();
-      TermEnd why = over.join();
-      return listener.stop(FOR_THE_LISTENER).orElse(why);
+      listeners.start();
+      return listeners.stop(over.join(), FOR_THE_LISTENER);
     } finally {
       release.run();
       if (!holdsEnded.getNow(true)) {

@@ -112,7 +112,9 @@ public final class StorageCatalog {
       throw new IllegalArgumentException(
           "there is no registry storage named '"
               + name
-              + "' on the class path; there are: "
+              + "' on the class path: "
+              + UnlistedStorages.dependency(name)
+              + "; there are: "
               + String.join(", ", providers.keySet())
               + UnlistedStorages.HINT);
     }

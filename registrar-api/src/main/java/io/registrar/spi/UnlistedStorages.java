@@ -37,6 +37,13 @@ final class UnlistedStorages {
                 it -> it != null && it.getResource(type.replace('.', '/') + ".class") != null);
   }
 
+  /** Names the dependency that a program lacks. */
+  static String dependency(String name) {
+    return PROVIDERS.containsKey(name) && !name.equals("in_memory")
+        ? "add the dependency io.registrar:backend-" + name.replace('_', '-')
+        : "check the name, or add that storage's jar";
+  }
+
   static String explain(String name) {
     return "the storage '"
         + name

@@ -6,14 +6,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.CapturedLog;
 import io.registrar.Registrar;
+import io.registrar.leader.internal.StagedStop;
 import io.registrar.memory.SharedMemory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,12 +90,133 @@ class PeriodicListenerTest {
             throw new IllegalStateException("wrapped, as libraries do", e);
           }
         };
-    try (var elector = start("a", SHORT, swallowing)) {
+    try (var log = new CapturedLog(PeriodicListener.class.getName());
+        var elector = start("a", SHORT, swallowing)) {
       await().atMost(PATIENCE).until(() -> runs.get() == 1);
       elector.standDown();
 
       assertThat(runs).hasValue(1);
+      assertThat(log.lines())
+          .anyMatch(it -> it.matches("WARN .*PeriodicListenerTest.* in mid-run .*"));
       assertThat(elector.warnings()).isEmpty();
+    }
+  }
+
+  @Test
+  void aTaskThatFailsNowAndThenLogsOneStack() {
+    LeaderTask flapping =
+        registrar -> {
+          if (runs.incrementAndGet() % 2 == 0) {
+            throw new IOException("one server is away");
+          }
+        };
+    try (var log = new CapturedLog(PeriodicListener.class.getName());
+        var elector = start("a", SHORT, flapping)) {
+      await().atMost(PATIENCE).until(() -> runs.get() > 20);
+      assertThat(log.stacks()).containsOnlyOnce("one server is away");
+      assertThat(elector.warnings()).hasSize(1);
+    }
+  }
+
+  @Test
+  void aFailedTaskIsNamedUntilItSucceedsOrItsTermEnds() {
+    ProbedTask always = new ProbedTask(ProbedTask.Doing.THROWING);
+    LeaderListener mended = LeaderListener.every(SHORT, registrar -> assertThat(runs).hasValue(1));
+    try (var elector = builder().listener(LeaderListener.all(always.listener(), mended)).start()) {
+      Callable<Long> named =
+          () -> elector.warnings().stream().filter(it -> it.contains("last run")).count();
+      await().atMost(PATIENCE).until(named, count -> count == 2);
+      runs.set(1);
+      await().atMost(PATIENCE).until(named, count -> count == 1);
+      elector.standDown();
+      assertThat(elector.warnings()).noneMatch(it -> it.contains("last run"));
+    }
+  }
+
+  @Test
+  void aRunWaitsUntilTheLeaseIsRegainedEvenInAWrappedListener() throws Exception {
+    LapsingLeases leases = new LapsingLeases(memory);
+    leases.lapsed = true;
+    ProbedTask daily = new ProbedTask(ProbedTask.Doing.RESTING);
+    try (var elector =
+        LeaderElector.on("memory", work, leases).listener(daily.listener()::startLeading).start()) {
+      elector.awaitLead(PATIENCE);
+      assertThat(daily.thread).failsWithin(Duration.ofMillis(300));
+      leases.lapsed = false;
+      assertThat(daily.thread).succeedsWithin(PATIENCE);
+    }
+  }
+
+  @Test
+  void aTaskRunsWhileRequestsDrain() throws Exception {
+    try (var elector = start("a", SHORT, registrar -> runs.incrementAndGet())) {
+      elector.awaitLead(PATIENCE);
+      ((StagedStop) elector).spareTheSilent();
+      runs.set(0);
+      await().atMost(PATIENCE).until(() -> runs.get() > 2);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aRunThatHangsEndsTheElectorAtItsLimitEvenInAnOutage() {
+    ProbedTask deaf = new ProbedTask(ProbedTask.Doing.DEAF);
+    ElectorBuilder builder = builder().listener(deaf.listener());
+    builder.lateRunLimit = Duration.ofSeconds(12);
+    try (var elector = builder.start()) {
+      assertThat(deaf.thread).succeedsWithin(PATIENCE);
+      memory.cutOff();
+      memory.depose();
+      assertThat(elector.ended()).succeedsWithin(PATIENCE);
+      assertThat(elector.ended().join().next()).isEqualTo(LeaderEnd.Next.START_AGAIN);
+      assertThat(elector.health().explanation()).contains("ProbedTask", "12secs after its term");
+    } finally {
+      deaf.released.complete(true);
+    }
+  }
+
+  @Test
+  void anyMemberMayCloseTheElectorWithoutWaitingForItself() {
+    CompletableFuture<LeaderElector> own = new CompletableFuture<>();
+    CompletableFuture<Boolean> endedFirst = new CompletableFuture<>();
+    LeaderListener closing =
+        registrar -> {
+          own.get().close();
+          endedFirst.complete(registrar.terminated().isDone());
+        };
+    try (var elector =
+        builder()
+            .listener(LeaderListener.all(registrar -> {}, LeaderListener.all(closing)))
+            .start()) {
+      own.complete(elector);
+      assertThat(endedFirst).succeedsWithin(PATIENCE).isEqualTo(false);
+      assertThat(elector.ended()).succeedsWithin(PATIENCE);
+    }
+  }
+
+  @Test
+  void onlyAListenerThatIsDroppedIsWarnedOf() {
+    LeaderListener first = new ProbedTask(ProbedTask.Doing.RESTING).listener();
+    try (var log = new CapturedLog(ElectorBuilder.class.getName())) {
+      builder()
+          .listener(first)
+          .listener(LeaderListener.all(first, registrar -> {}))
+          .start()
+          .close();
+      assertThat(log.lines()).isEmpty();
+      builder().listener(first).listener(registrar -> {}).start().close();
+      assertThat(log.lines())
+          .singleElement()
+          .asString()
+          .contains("WARN", "ProbedTask", "LeaderListener.all");
+    }
+  }
+
+  @Test
+  void aClosedRegistrarIsNotCalledAHandOver() throws Exception {
+    try (var elector = builder().afterLostLead(AfterLostLead.EXIT).start()) {
+      elector.awaitLead(PATIENCE).close();
+      assertThat(elector.ended().get().explanation()).startsWith("its registrar was closed");
     }
   }
 
@@ -101,6 +225,10 @@ class PeriodicListenerTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> LeaderListener.every(Duration.ZERO, registrar -> {}))
         .withMessageContaining("must be positive");
+  }
+
+  private ElectorBuilder builder() {
+    return LeaderElector.on("memory", work, memory::open);
   }
 
   private LeaderElector start(String name, Duration pause, LeaderTask task) {

@@ -55,7 +55,8 @@ class FatJarTest {
   @Test
   void aStorageThatWasLeftOutOnPurposeIsAbsent() {
     assertThatThrownBy(() -> StorageCatalog.of(List.of()).named("jdbc"))
-        .hasMessageContaining("no registry storage named 'jdbc'");
+        .hasMessageContaining(
+            "named 'jdbc' on the class path: add the dependency io.registrar:backend-jdbc;");
   }
 
   @Test

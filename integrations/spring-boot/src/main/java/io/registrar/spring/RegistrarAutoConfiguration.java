@@ -6,6 +6,7 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.LeaderListener;
+import io.registrar.leader.internal.ListenerList;
 import io.registrar.leader.internal.StagedStop;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.record.RecordType;
@@ -44,9 +45,11 @@ import org.springframework.util.Assert;
 @EnableConfigurationProperties(RegistrarProperties.class)
 @Import({Boot3Health.class, MvcBeans.class, ForwardingBeans.class})
 final class RegistrarAutoConfiguration implements SmartLifecycle {
-  private final ListenerBeans beans = new ListenerBeans();
+
   private final CompletableFuture<String> address = new CompletableFuture<>();
   private final ApplicationContext context;
+  private volatile List<LeaderListener> listeners =
+      List.of(); // set later: they may need the elector
 
   RegistrarAutoConfiguration(ApplicationContext context) {
     this.context = context;
@@ -61,7 +64,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
         ElectorProperties.builder(given, context)
             .types(types.toArray(RecordType<?>[]::new))
             .address(address)
-            .listener(beans);
+            .listener(new ListenerList(() -> listeners));
     if (given.version().isEmpty()) { // Boot takes this one from the jar's manifest
       builder.version(context.getEnvironment().getProperty("spring.application.version", ""));
     }
@@ -78,7 +81,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     Assert.state(!address.isDone(), "an elector cannot start again; create a new context");
     LeaderElector elector = elector();
     RegistrarProperties given = context.getBean(RegistrarProperties.class);
-    beans.listeners = context.getBeanProvider(LeaderListener.class).orderedStream().toList();
+    listeners = context.getBeanProvider(LeaderListener.class).orderedStream().toList();
     try {
       if (!given.admin().isEmpty()) {
         AdminOpening.open(elector, given.admin(), context);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -32,6 +33,7 @@ final class CallReports {
           new LinkedBlockingQueue<>(),
           Daemons.named("registrar-report"));
   private final Map<Place, Failure> failures = new ConcurrentSkipListMap<>();
+  final Map<Object, String> failedTasks = new ConcurrentHashMap<>(); // what each last run threw
   private Map<Stuck, Duration> loggedAt = Map.of(); // confined to the timer
 
   private record Failure(String type, Deadline forgotten) {}
@@ -73,8 +75,22 @@ final class CallReports {
   }
 
   Stream<String> thrown() {
-    return failures.entrySet().stream()
-        .filter(it -> !it.getValue().forgotten.hasPassed())
-        .map(it -> it.getKey() + " has thrown " + it.getValue().type);
+    List<String> tasks =
+        failedTasks.entrySet().stream()
+            .map(
+                it ->
+                    Place.PERIODIC_TASK
+                        + " has thrown "
+                        + it.getValue()
+                        + " in its last run: "
+                        + it.getKey())
+            .sorted()
+            .toList();
+    return Stream.concat(
+        tasks.stream(),
+        failures.entrySet().stream()
+            .filter(it -> !it.getValue().forgotten.hasPassed())
+            .filter(it -> it.getKey() != Place.PERIODIC_TASK || tasks.isEmpty())
+            .map(it -> it.getKey() + " has thrown " + it.getValue().type));
   }
 }

@@ -86,4 +86,14 @@ public final class ForeignCalls {
   public void threw(Place place, Throwable failure) {
     watcher.reports.threw(place, failure);
   }
+
+  /** As {@link #threw}, and names a periodic task in the warnings until {@link #forgetTask}. */
+  public void taskFailed(Object task, Throwable failure) {
+    watcher.reports.failedTasks.put(task, failure.getClass().getName());
+    threw(Place.PERIODIC_TASK, failure);
+  }
+
+  public void forgetTask(Object task) {
+    watcher.reports.failedTasks.remove(task);
+  }
 }

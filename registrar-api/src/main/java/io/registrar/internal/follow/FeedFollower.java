@@ -5,8 +5,10 @@ import io.registrar.internal.calls.Place;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;
+import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
+import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.Records;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -182,11 +185,30 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
       if (e instanceof UnfitRegistryException refusal && refusal.hasMoved()) {
         thread.report(new StandingEvent.RegistryRefused(refusal, System.nanoTime()));
       }
-      warning.warn(NO_COPY, String.valueOf(e.getMessage()));
+      if (!isRefusedAlready(String.valueOf(e.getMessage()))) {
+        warning.warn(NO_COPY, String.valueOf(e.getMessage()));
+      }
       abandon(Stage.GIVEN_UP, String.valueOf(e.getMessage()), follower.merges());
     } catch (RuntimeException e) { // says nothing against the copy, so that is continued
       warning.warn(NO_COPY, e);
       enter(Stage.GIVEN_UP, e.toString());
+    }
+  }
+
+  /** The {@link HeadMonitor} logs a refusal of the header. It may still be at its first check. */
+  private boolean isRefusedAlready(String why) {
+    Predicate<Standing> same =
+        now ->
+            now.againstServing()
+                .filter(it -> it.kind() == Trouble.Kind.REGISTRY_REFUSED && it.detail().equals(why))
+                .isPresent();
+    try {
+      Predicate<Standing> checked =
+          now -> now.againstServing().isPresent() || !now.has(Trouble.Kind.NOT_REACHED);
+      return same.test(standing.await(checked, Deadline.after(Duration.ofSeconds(1))));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     }
   }
 

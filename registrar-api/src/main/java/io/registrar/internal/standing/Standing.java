@@ -75,6 +75,11 @@ public record Standing(
     return phase == Phase.STANDING_BY && (!wouldFail || has(Kind.OUTAGE));
   }
 
+  /** Whether it must not lead now, not even in an outage or for a repair. */
+  public boolean staysOut() {
+    return has(Kind.LATE_RUN);
+  }
+
   /** Whether it gives other masters the first chance in an election. */
   public boolean yields() {
     return first(kind -> kind.has(Effect.SPOILS_TAKEOVER)).isPresent();

@@ -39,6 +39,7 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
             + " block with an ...Async method"),
 
     // Any master can have these, which are caused outside the library.
+    LATE_RUN("%s; the log shows where it is stuck"),
     CALL_BLOCKED("%s; the log shows where it is stuck", Effect.SPOILS_TAKEOVER),
     FILE_DELETED(
         "its storage's file %s has been deleted, so this master's own data will be gone at its next"

@@ -113,7 +113,9 @@ public final class WitnessFile {
   /** The error for a start with a backend other than the recorded one. */
   UnfitRegistryException backendMismatch(LastSeen seen) {
     return new UnfitRegistryException(
-        describeMismatch(seen) + ", or, for a new, empty registry, a new work directory", null);
+        "use the former storage, or a new work directory for a new, empty registry: "
+            + describeMismatch(seen),
+        null);
   }
 
   String describeMismatch(LastSeen seen) {
@@ -123,10 +125,8 @@ public final class WitnessFile {
         + file
         + "), but the configured storage is '"
         + backend
-        + "'; configure the former (on a command line, use --registry="
-        + seen.backend()
-        + "; if they have moved, that run reports the new location, after which this"
-        + " configuration works)";
+        + "'; to reach them, or to learn where they have moved, use --registry="
+        + seen.backend();
   }
 
   /** The last recorded state, in any backend. */

@@ -25,6 +25,7 @@ class EmbeddingDocsTest {
           "request-keys.md",
           "reading.md",
           "elector.md",
+          "periodic-work.md",
           "packaging.md");
   private static final Path SOURCE = Path.of("src/main/java");
   private static final Path TESTS = Path.of("src/test/java");

@@ -1,0 +1,48 @@
+package io.registrar.leader;
+
+import io.registrar.leader.internal.ListenerList;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The listeners of one term, each on its own thread. */
+final class TermListeners {
+  private final List<ListenerThread> threads = new ArrayList<>();
+  private final LeaderListener listener;
+  private final Term term;
+  private final AfterLostLead choice;
+  private final LateRuns lateRuns;
+
+  TermListeners(LeaderListener listener, Term term, AfterLostLead choice, LateRuns lateRuns) {
+    this.listener = listener;
+    this.term = term;
+    this.choice = choice;
+    this.lateRuns = lateRuns;
+  }
+
+  void start() {
+    try {
+      for (LeaderListener member : ListenerList.flatten(listener)) {
+        String name = threads.isEmpty() ? "leader" : "leader-" + (threads.size() + 1);
+        ListenerThread thread = new ListenerThread(name, member, term, choice);
+        thread.start();
+        threads.add(thread);
+      }
+    } catch (OutOfMemoryError noThread) { // those that have started must still be stopped
+      term.end(TermEnd.fault("in the elector", noThread));
+    }
+  }
+
+  /** Stops all at once, and waits for them. Returns the first one's fault, or else the reason. */
+  TermEnd stop(TermEnd why, Duration limit) {
+    boolean standsBy =
+        term.canBeHandedOver() && choice == AfterLostLead.STANDBY && why.standsByAgain(choice);
+    var verdicts = threads.stream().map(thread -> thread.stop(limit, standsBy)).toList();
+    List<TermEnd> faults = verdicts.stream().flatMap(verdict -> verdict.join().stream()).toList();
+    if (!faults.isEmpty()) {
+      return faults.get(0);
+    }
+    lateRuns.note(threads, limit);
+    return why;
+  }
+}
