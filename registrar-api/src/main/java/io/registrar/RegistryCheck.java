@@ -40,7 +40,8 @@ public final class RegistryCheck {
               + " with digest "
               + records.digest()
               + ": "
-              + RegistryValidation.explain(RegistryHeader.read(snapshot.header()), records));
+              + RegistryValidation.explain(RegistryHeader.read(snapshot.header()), records)
+              + "; stop no master, and see \"Records changed by hand\" in the runbook");
     }
     for (RecordType<?> type : types) {
       records.stored(type.kind()).forEach(record -> read(record, type, findings));

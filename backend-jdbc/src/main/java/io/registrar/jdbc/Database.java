@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;
@@ -107,11 +108,12 @@ final class Database implements AutoCloseable {
         .orElseThrow(
             () ->
                 new DamagedException(
-                    "the registry "
-                        + registry
-                        + " at "
-                        + address()
-                        + " has lost its row in registrar_head: restore the table from a backup"));
+                    DamageAdvice.backup(
+                        "the registry "
+                            + registry
+                            + " at "
+                            + address()
+                            + " has lost its row in registrar_head")));
   }
 
   /** Opens a dedicated connection, which the caller must close. */

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.Watchdog;
@@ -156,15 +157,16 @@ final class JdbcCommitResolver {
 
   private DamagedException neither(HeadRow head) {
     return new DamagedException(
-        "the head at "
-            + database.address()
-            + " is at "
-            + head
-            + ", which is neither before nor after version "
-            + next
-            + " of epoch "
-            + known.epoch()
-            + ": it was set back, or changed by something else",
+        DamageAdvice.restart(
+            "the head at "
+                + database.address()
+                + " is at "
+                + head
+                + ", which is neither before nor after version "
+                + next
+                + " of epoch "
+                + known.epoch()
+                + ": it was set back, or changed by something else"),
         lost);
   }
 }

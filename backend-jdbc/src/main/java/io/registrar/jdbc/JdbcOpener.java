@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Dialect;
@@ -115,10 +116,10 @@ final class JdbcOpener {
     return found.orElseThrow(
         () ->
             new DamagedException(
-                "the tables at "
-                    + settings.address()
-                    + " hold records of this registry, and registrar_head has no row for it:"
-                    + " refusing to create a registry over them; restore the database from a"
-                    + " backup"));
+                DamageAdvice.backup(
+                    "the tables at "
+                        + settings.address()
+                        + " hold records of this registry, and registrar_head has no row for it:"
+                        + " refusing to create a registry over them")));
   }
 }

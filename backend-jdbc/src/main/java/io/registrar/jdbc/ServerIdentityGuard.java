@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,8 @@ final class ServerIdentityGuard {
   private final Optional<Long> accepted;
   private final String acceptOption;
   private final Optional<Successions> successions;
+  // By system, for those that accept-system would refuse.
+  private final Map<Long, String> restartAdvice = new ConcurrentHashMap<>();
   private boolean explicitlyAccepted;
   private @Nullable Long systemId;
   private int timeline;
@@ -112,9 +115,21 @@ final class ServerIdentityGuard {
       }
       known = systemId;
     }
-    successions.orElseThrow().of(known, connection).stream()
-        .filter(next -> next.systemId() == server.systemId())
+    Successions recorded = successions.orElseThrow();
+    long found = server.systemId();
+    recorded.of(known, connection).stream()
+        .filter(next -> next.systemId() == found)
         .forEach(next -> follow(known, next));
+    long written = recorded.lastWrittenOn(connection).orElse(known);
+    if (written == known && recorded.of(found, connection).isEmpty()) {
+      restartAdvice.remove(found);
+    } else {
+      restartAdvice.put(
+          found,
+          "restart all masters"
+              + (written == found ? "" : " with " + acceptOption + "=" + found)
+              + ", since no running master can be moved to this system; if it lacks commits, they then name the loss");
+    }
   }
 
   private synchronized void follow(long old, Successions.Successor next) {
@@ -148,7 +163,9 @@ final class ServerIdentityGuard {
     }
     if (awaitsAcceptance(server)) {
       throw new UnfitServerException(
-          UnfitServerException.Reason.REPLACED, otherSystem(server) + acceptCommand(server));
+          UnfitServerException.Reason.REPLACED,
+          otherSystem(server)
+              + restartAdvice.getOrDefault(server.systemId(), acceptCommand(server)));
     }
     if (!isExpected(server.systemId())) {
       throw new UnfitServerException(

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.Batch;
@@ -102,11 +103,12 @@ final class SessionHead {
     if (!moved) {
       verify("a commit without effect", deadline);
       throw new DamagedException(
-          "the head at "
-              + database.address()
-              + " is at "
-              + known
-              + ", yet the commit did not update it");
+          DamageAdvice.restart(
+              "the head at "
+                  + database.address()
+                  + " is at "
+                  + known
+                  + ", yet the commit did not update it"));
     }
     advance(
         new HeadRow(
@@ -156,12 +158,13 @@ final class SessionHead {
     new HighWaterMark.Mark(epoch, known.version(), database.address()).require(head);
     if (head.version() != known.version() || head.commitGuard() != known.commitGuard()) {
       throw new DamagedException(
-          "the head at "
-              + database.address()
-              + " was changed by something else: it is at "
-              + head
-              + ", and this session had left it at "
-              + known);
+          DamageAdvice.restart(
+              "the head at "
+                  + database.address()
+                  + " was changed by something else: it is at "
+                  + head
+                  + ", and this session had left it at "
+                  + known));
     }
   }
 

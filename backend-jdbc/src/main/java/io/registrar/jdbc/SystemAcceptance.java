@@ -44,7 +44,9 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
         throw refused(
             "the registry has left the system "
                 + next
-                + " before, and running masters never return: use a newly initialized server");
+                + " before, and running masters never return: restart them with --jdbc_accept_system="
+                + next
+                + ", or use a newly initialized server");
       }
       Successions.Successor successor = new Successions.Successor(next, server.timeline());
       if (connection.call(deadline, raw -> successions.record(old, successor, raw))) {

@@ -98,6 +98,11 @@ class SystemAcceptanceTest {
       next.stop();
       assertWaits(master, "last written on the system " + SYSTEM.get(next));
       assertThat(ids(old)).containsExactly("a");
+
+      next.resume();
+      copy(next, old);
+      next.stop();
+      assertWaits(master, "jdbc_accept_system=" + SYSTEM.get(old));
     }
   }
 
@@ -198,13 +203,17 @@ class SystemAcceptanceTest {
       for (PostgresServer unaccepted : List.of(other, next)) {
         reached.set(unaccepted);
         opened.get().close();
-        awaitCommand(elector, old, unaccepted);
+        awaitAdvice(
+            elector,
+            unaccepted == other
+                ? "restart all masters, since"
+                : "accept-system " + SYSTEM.get(old) + " " + SYSTEM.get(next));
       }
       accept(old, next, next);
       admit(elector, "after");
       reached.set(old);
       opened.get().close();
-      awaitCommand(elector, next, old);
+      awaitAdvice(elector, "restart all masters, since");
     }
     assertThat(ids(next)).contains("before", "after");
     assertThat(ids(old)).doesNotContain("after");
@@ -238,8 +247,7 @@ class SystemAcceptanceTest {
     elector.awaitLead(TIMEOUT).applyAndWait(new AdmitAgent(id, info), Principal.MASTER);
   }
 
-  private static void awaitCommand(LeaderElector elector, PostgresServer from, PostgresServer to) {
-    String command = "accept-system " + SYSTEM.get(from) + " " + SYSTEM.get(to);
+  private static void awaitAdvice(LeaderElector elector, String command) {
     Deadline.after(TIMEOUT.multipliedBy(2))
         .await("it names " + command, () -> elector.health().explanation().contains(command));
     assertThat(elector.health().isInOrder()).isFalse();

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.spi.DamagedException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -38,16 +39,18 @@ record FenceNode(long epoch, long session, String owner) {
    * @throws DamagedException if it is corrupt
    */
   static FenceNode decode(String path, byte[] data) throws DamagedException {
-    NodeChecksum.require(path, data);
+    NodeChecksum.require(path, data, DamageAdvice::backup);
     Matcher line = LINE.matcher(NodeChecksum.text(data, data.length, StandardCharsets.UTF_8));
     if (!line.matches()) {
-      throw new DamagedException("the ZooKeeper node " + path + " holds no fence");
+      throw new DamagedException(
+          DamageAdvice.backup("the ZooKeeper node " + path + " holds no fence"));
     }
     try {
       return new FenceNode(
           Long.parseLong(line.group(1)), Long.parseUnsignedLong(line.group(2), 16), line.group(3));
     } catch (NumberFormatException e) {
-      throw new DamagedException("the ZooKeeper node " + path + " holds no fence", e);
+      throw new DamagedException(
+          DamageAdvice.backup("the ZooKeeper node " + path + " holds no fence"), e);
     }
   }
 

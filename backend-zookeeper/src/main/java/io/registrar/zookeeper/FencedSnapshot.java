@@ -2,6 +2,7 @@ package io.registrar.zookeeper;
 
 import io.registrar.internal.AbstractSnapshot;
 import io.registrar.internal.CallGate;
+import io.registrar.internal.DamageAdvice;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
@@ -84,7 +85,10 @@ final class FencedSnapshot extends AbstractSnapshot {
     for (RecordFetch.Found found : chunk.found()) {
       if (found.record().isEmpty()) {
         throw new DamagedException(
-            "the ZooKeeper node " + layout.record(found.name()) + " vanished without a commit");
+            DamageAdvice.restart(
+                "the ZooKeeper node "
+                    + layout.record(found.name())
+                    + " vanished without a commit"));
       }
       ready.add(found.record().get());
     }

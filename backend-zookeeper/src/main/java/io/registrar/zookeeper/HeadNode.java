@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Header;
 import java.nio.charset.StandardCharsets;
@@ -34,14 +35,15 @@ record HeadNode(long version, long epoch, Header header) {
    * @throws DamagedException if it is corrupt
    */
   static HeadNode decode(String path, byte[] data) throws DamagedException {
-    NodeChecksum.require(path, data);
+    NodeChecksum.require(path, data, DamageAdvice::backup);
     int end = NodeChecksum.LENGTH;
     while (end < data.length && data[end] != '\n') {
       end++;
     }
     Matcher line = LINE.matcher(NodeChecksum.text(data, end, StandardCharsets.US_ASCII));
     if (end == data.length || !line.matches()) {
-      throw new DamagedException("the ZooKeeper node " + path + " holds no head");
+      throw new DamagedException(
+          DamageAdvice.backup("the ZooKeeper node " + path + " holds no head"));
     }
     try {
       return new HeadNode(
@@ -49,7 +51,8 @@ record HeadNode(long version, long epoch, Header header) {
           Long.parseLong(line.group(2)),
           Header.of(Arrays.copyOfRange(data, end + 1, data.length)));
     } catch (IllegalArgumentException e) {
-      throw new DamagedException("the ZooKeeper node " + path + " holds no head", e);
+      throw new DamagedException(
+          DamageAdvice.backup("the ZooKeeper node " + path + " holds no head"), e);
     }
   }
 }

@@ -68,11 +68,11 @@ record JournalEntry(long version, long previous, long epoch, Optional<List<NodeN
    * @throws DamagedException if it is corrupt
    */
   static JournalEntry decode(String path, byte[] data) throws DamagedException {
-    NodeChecksum.require(path, data);
+    NodeChecksum.require(path, data, JournalEntry::advice);
     String[] lines = NodeChecksum.text(data, data.length, StandardCharsets.US_ASCII).split("\n");
     Matcher line = LINE.matcher(lines[0]);
     if (!line.matches()) {
-      throw new DamagedException("the ZooKeeper node " + path + " holds no journal entry");
+      throw new DamagedException(advice("the ZooKeeper node " + path + " holds no journal entry"));
     }
     List<NodeName> names = new ArrayList<>();
     for (String name : List.of(lines).subList(1, lines.length)) {
@@ -81,12 +81,17 @@ record JournalEntry(long version, long previous, long epoch, Optional<List<NodeN
               .orElseThrow(
                   () ->
                       new DamagedException(
-                          "the ZooKeeper node " + path + " names '" + name + "'")));
+                          advice("the ZooKeeper node " + path + " names '" + name + "'"))));
     }
     return new JournalEntry(
         Long.parseLong(line.group(1)),
         Long.parseLong(line.group(2)),
         Long.parseLong(line.group(3)),
         line.group(4).equals("many") ? Optional.empty() : Optional.of(names));
+  }
+
+  private static String advice(String finding) {
+    return finding
+        + "; the journal holds no records, so stop the masters and delete all nodes below it";
   }
 }

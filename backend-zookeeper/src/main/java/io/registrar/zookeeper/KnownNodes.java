@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RecordKey;
@@ -63,10 +64,12 @@ final class KnownNodes {
       SizeClass other = found.put(name.base(), name.capacity());
       if (other != null) {
         throw new DamagedException(
-            "two ZooKeeper nodes hold one record: "
-                + layout.record(name)
-                + " and "
-                + layout.record(new NodeName(name.base(), other)));
+            DamageAdvice.salvageAfter(
+                "delete one of the nodes that are named below",
+                "two ZooKeeper nodes hold one record: "
+                    + layout.record(name)
+                    + " and "
+                    + layout.record(new NodeName(name.base(), other))));
       }
     }
     records.putAll(found);

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
 /** The CRC-32C that the data of every node begins with: eight hexadecimal digits and a space. */
@@ -38,9 +39,11 @@ final class NodeChecksum {
   /**
    * Returns if the data begins with the checksum of what follows.
    *
+   * @param advice adds the way out to the finding
    * @throws DamagedException if it does not, naming the node
    */
-  static void require(String path, byte[] data) throws DamagedException {
+  static void require(String path, byte[] data, UnaryOperator<String> advice)
+      throws DamagedException {
     boolean holds = data.length >= LENGTH;
     String text = holds ? textOf(data) : "";
     for (int i = 0; holds && i < LENGTH; i++) {
@@ -48,7 +51,7 @@ final class NodeChecksum {
     }
     if (!holds) {
       throw new DamagedException(
-          "the bytes of the ZooKeeper node " + path + " do not match their checksum");
+          advice.apply("the bytes of the ZooKeeper node " + path + " do not match their checksum"));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
@@ -32,16 +33,16 @@ final class RecordNode {
    * @throws DamagedException if it is not what was written under this name
    */
   static StoredRecord decode(String path, NodeName name, byte[] data) throws DamagedException {
-    NodeChecksum.require(path, data);
+    NodeChecksum.require(path, data, RecordNode::advice);
     try {
       StoredRecord read = parse(data);
       if (NodeName.baseOf(read.key()).equals(name.base())) {
         return read;
       }
       throw new DamagedException(
-          "the ZooKeeper node " + path + " holds the record of another key: " + read.key());
+          advice("the ZooKeeper node " + path + " holds the record of another key: " + read.key()));
     } catch (IllegalArgumentException | CharacterCodingException e) {
-      throw new DamagedException("the ZooKeeper node " + path + " holds no record", e);
+      throw new DamagedException(advice("the ZooKeeper node " + path + " holds no record"), e);
     }
   }
 
@@ -71,5 +72,9 @@ final class RecordNode {
 
   private static String ascii(byte[] data, int from, int to) {
     return new String(data, from, to - from, StandardCharsets.US_ASCII);
+  }
+
+  private static String advice(String finding) {
+    return DamageAdvice.salvageAfter("delete the node that is named below", finding);
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
@@ -213,14 +214,23 @@ final class RegistryTree {
         ((OpResult.GetChildrenResult) multiResponse.results().get(index)).getChildren();
     for (String child : wanted) {
       if (!found.contains(child)) {
+        String node = parent + "/" + child;
+        String missing = "the ZooKeeper node " + node + " is missing from the registry";
         throw new DamagedException(
-            "the ZooKeeper node " + parent + "/" + child + " is missing from the registry");
+            node.equals(layout.head()) || node.equals(layout.fence())
+                ? DamageAdvice.backup(missing)
+                : missing
+                    + "; create it again, empty and with its parent's ACL, and stop no master that leads");
       }
     }
     for (String child : found) {
       if (!wanted.contains(child)) {
         throw new DamagedException(
-            "the ZooKeeper node " + parent + "/" + child + " does not belong to the registry");
+            "the ZooKeeper node "
+                + parent
+                + "/"
+                + child
+                + " does not belong to the registry; delete it");
       }
     }
   }

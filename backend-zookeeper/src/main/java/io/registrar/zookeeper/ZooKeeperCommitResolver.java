@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
@@ -88,18 +89,19 @@ final class ZooKeeperCommitResolver {
   /** A position that neither the session nor a takeover can have written. */
   static DamagedException foreign(Layout layout, FenceAndHead expected, FenceAndHead found) {
     return new DamagedException(
-        "the ZooKeeper nodes "
-            + layout.fence()
-            + " and "
-            + layout.head()
-            + " are at epoch "
-            + found.epoch()
-            + " and version "
-            + found.version()
-            + ", where this session left epoch "
-            + expected.epoch()
-            + " and version "
-            + expected.version()
-            + ": something other than a registrar wrote them, or the ensemble was rolled back");
+        DamageAdvice.restart(
+            "the ZooKeeper nodes "
+                + layout.fence()
+                + " and "
+                + layout.head()
+                + " are at epoch "
+                + found.epoch()
+                + " and version "
+                + found.version()
+                + ", where this session left epoch "
+                + expected.epoch()
+                + " and version "
+                + expected.version()
+                + ": something other than a registrar wrote them, or the ensemble was rolled back"));
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.TurnedAway;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
@@ -29,12 +30,19 @@ final class ZooKeeperFailures {
                   + ensemble.connection().identity()
                   + ": check the credentials, and who owns the node",
               turnedAway(code));
-      case NONODE -> new DamagedException(what + ": the ZooKeeper node " + path + " is missing");
+      case NONODE ->
+          new DamagedException(
+              DamageAdvice.restart(what + ": the ZooKeeper node " + path + " is missing"));
       case NODEEXISTS ->
           new DamagedException(
-              what + ": the ZooKeeper node " + path + " exists, and no registrar created it");
+              DamageAdvice.restart(
+                  what + ": the ZooKeeper node " + path + " exists, and no registrar created it"));
       case NOTEMPTY ->
-          new DamagedException(what + ": the ZooKeeper node " + path + " has children");
+          new DamagedException(
+              what
+                  + ": the ZooKeeper node "
+                  + path
+                  + " has children; delete those, and restart this master");
       case UNIMPLEMENTED ->
           new IncompatibleException(
               what + ": the ZooKeeper servers do not support this request; use 3.6 or newer");

@@ -1,5 +1,6 @@
 package io.registrar.snapshot;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.Sha256;
 import io.registrar.record.Digest;
 import io.registrar.record.JsonCodec;
@@ -48,15 +49,15 @@ final class SnapshotWriter {
   void finish() throws IOException, DamagedException {
     if (header.only() == null && (records != header.records() || !digest.equals(header.digest()))) {
       throw new DamagedException(
-          "the registry is damaged: its header counts "
-              + header.records()
-              + " records with digest "
-              + header.digest()
-              + ", and there are "
-              + records
-              + " with digest "
-              + digest
-              + "; run 'registrar verify' for details, and restore an earlier snapshot");
+          DamageAdvice.salvage(
+              "its header counts "
+                  + header.records()
+                  + " records with digest "
+                  + header.digest()
+                  + ", and there are "
+                  + records
+                  + " with digest "
+                  + digest));
     }
     String sha256 = HexFormat.of().formatHex(lines.digest());
     out.write(LAST.encode(new SnapshotTrailer(records, digest, sha256), null));

@@ -1,9 +1,11 @@
 package io.registrar.jdbc.internal;
 
 import io.registrar.internal.Causes;
+import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.TurnedAway;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.RecordKey;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -34,7 +36,9 @@ public final class SqlFailures {
     String message =
         tried + " at " + against + " failed within " + within.length() + ": " + reason(e);
     SQLException sql = find(e, SQLException.class);
-    if (sql instanceof UnfitServerException unfit && !unfit.isTransient()) {
+    if (sql != null && sql.getCause() instanceof DamagedException row) {
+      return row;
+    } else if (sql instanceof UnfitServerException unfit && !unfit.isTransient()) {
       return new IncompatibleException(message, e);
     }
     Dialect.FailureKind kind = against.dialect().kindOf(sqlOf(e));
@@ -44,6 +48,26 @@ public final class SqlFailures {
     return kind == Dialect.FailureKind.DAMAGE
         ? new DamagedException(message + "; restore it from a backup or a standby", e)
         : new UnavailableException(message, e);
+  }
+
+  /** The key of a row of {@code registrar_record}, which somebody may have added by hand. */
+  public static RecordKey keyOfRow(String kind, String id) throws SQLException {
+    try {
+      return new RecordKey(kind, id);
+    } catch (IllegalArgumentException e) {
+      String finding =
+          "a row of registrar_record with the kind '"
+              + kind
+              + "' and the id '"
+              + id
+              + "' is no record: "
+              + e.getMessage();
+      throw new SQLException(
+          new DamagedException(
+              DamageAdvice.salvageAfter(
+                  "delete the row that is named below", finding.replaceAll("\\p{Cntrl}", "?")),
+              e));
+    }
   }
 
   /** Names the statement that gives the user the rights to the tables. */

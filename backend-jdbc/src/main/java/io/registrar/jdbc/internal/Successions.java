@@ -3,6 +3,7 @@ package io.registrar.jdbc.internal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The operator's decisions that one system succeeds another for a registry. They are kept beside
@@ -14,6 +15,9 @@ public interface Successions {
    * There are several if the registry was copied back to that system, and has left it again.
    */
   List<Successor> of(long old, Connection connection) throws SQLException;
+
+  /** The system that the head names; empty if this database has no head for the registry. */
+  Optional<Long> lastWrittenOn(Connection connection) throws SQLException;
 
   /** Records a successor and names it in the head, atomically, if the head names the old system. */
   boolean record(long old, Successor next, Connection connection) throws SQLException;

@@ -1,6 +1,7 @@
 package io.registrar.log.registry;
 
 import io.registrar.internal.CallGate;
+import io.registrar.internal.DamageAdvice;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.Bytes;
@@ -145,12 +146,13 @@ final class LogSession implements SharedArrays.SharingSession {
     return switch (reason) {
       case STALE_VERSION, NO_EFFECT ->
           new DamagedException(
-              what
-                  + " does not follow version "
-                  + stateMachine.version()
-                  + ", although no later epoch than "
-                  + epoch
-                  + " has begun");
+              DamageAdvice.restart(
+                  what
+                      + " does not follow version "
+                      + stateMachine.version()
+                      + ", although no later epoch than "
+                      + epoch
+                      + " has begun"));
       case WITHDRAWN, UNKNOWN ->
           new UnavailableException(
               what

@@ -115,7 +115,10 @@ final class RegistryStateMachine implements StateMachine {
 
   static DamagedException damaged(IllegalArgumentException cause) {
     return new DamagedException(
-        "the log cannot be read as a registry: " + cause.getMessage(), cause);
+        "the log cannot be read as a registry: "
+            + cause.getMessage()
+            + "; run the release that wrote it, or else restore a backup",
+        cause);
   }
 
   /** How many bytes of entries a new snapshot would make superfluous. */

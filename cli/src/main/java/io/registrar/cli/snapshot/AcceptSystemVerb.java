@@ -5,10 +5,12 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.HelpFlag;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.internal.ReplaceableServer;
+import io.registrar.internal.header.StoredRegistry;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -77,12 +79,20 @@ public final class AcceptSystemVerb implements Callable<Integer> {
     try (Storage storage = place.open()) {
       boolean changed =
           ((ReplaceableServer) storage).acceptSystem(old, next, RegistryLocation.TIMEOUT);
-      spec.commandLine()
-          .getOut()
-          .println(
-              changed
-                  ? "the system " + next + " is accepted; running masters go on by themselves"
-                  : "nothing was changed: the system " + next + " was accepted before");
+      PrintWriter out = spec.commandLine().getOut();
+      out.println(
+          changed
+              ? "the system " + next + " is accepted"
+              : "nothing was changed: the system " + next + " was accepted before");
+      out.println(
+          "it has the registry at version "
+              + StoredRegistry.head(storage, RegistryLocation.TIMEOUT).version()
+              + ". Running masters go on by themselves only if they have seen no later version. Otherwise they"
+              + " end: load a later dump and run this again, or restart one, which names the loss to accept");
+      place
+          .refusal(storage)
+          .ifPresent(
+              e -> out.println("the master of this work directory refuses it: " + e.getMessage()));
       return ExitStatus.OK.status();
     } catch (IncompatibleException e) {
       throw new CannotRunException("nothing was accepted: " + e.getMessage(), e);

@@ -20,17 +20,22 @@ import java.io.SyncFailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code registrar snapshot save}: saves a registry to a file. */
 @Command(
     name = "save",
-    customSynopsis = "registrar snapshot save FILE [--master=URL | --registry=NAME OPTION...]",
+    customSynopsis =
+        "registrar snapshot save FILE [--master=URL | --registry=NAME OPTION... [--salvage]]",
     sortOptions = false,
     description = {
       "Saves a consistent snapshot from a running master or directly from a storage.",
@@ -43,6 +48,13 @@ final class SaveVerb implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "The file or pipe; - is standard output.")
   private @Nullable Path file;
 
+  @Option(
+      names = "--salvage",
+      description =
+          "Saves what a storage still holds after records were deleted, changed or added by hand, and"
+              + " says how to restore that. Changes nothing there. If a master still leads, save from it instead.")
+  private boolean salvage;
+
   SaveVerb(StorageCatalog catalog) {
     spec = CommandSpec.forAnnotatedObject(this);
     source = RegistrySource.of(spec, catalog);
@@ -54,6 +66,11 @@ final class SaveVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
+    if (salvage && source.isMaster()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--salvage reads a storage, so give --registry; to save from the leader, leave --salvage out");
+    }
     Path target = Objects.requireNonNull(file);
     Path directory = target.toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {
@@ -63,7 +80,7 @@ final class SaveVerb implements Callable<Integer> {
     try {
       CommandLine line = spec.commandLine();
       PrintWriter report = NamedFiles.isStandardOutput(target) ? line.getErr() : line.getOut();
-      report.println("saved " + SnapshotTable.sentence(save(target, progress)) + " to " + file);
+      save(target, progress, report);
       return ExitStatus.OK.status();
     } catch (StorageException e) {
       throw new CannotRunException(e.getMessage() + "; nothing was saved", e);
@@ -75,10 +92,13 @@ final class SaveVerb implements Callable<Integer> {
     }
   }
 
-  private SnapshotHeader save(Path target, Progress progress)
+  private void save(Path target, Progress progress, PrintWriter report)
       throws CannotRunException, StorageException, IOException, InterruptedException {
+    Consumer<SnapshotHeader> saved =
+        header -> report.println("saved " + SnapshotTable.sentence(header) + " to " + target);
     if (source.isMaster()) {
-      return SnapshotFile.receive(source.download("/snapshot"), target, progress);
+      saved.accept(SnapshotFile.receive(source.download("/snapshot"), target, progress));
+      return;
     }
     try (Snapshot snapshot = source.open(Selection.ALL)) {
       RegistryHead head = RegistryHead.of(snapshot);
@@ -90,7 +110,10 @@ final class SaveVerb implements Callable<Integer> {
                     + head.note()
                     + "; the file lacks all later changes, and restoring it needs --accept_loss");
       }
-      return SnapshotFile.save(snapshot, target, progress);
+      Optional<Salvage> left = salvage ? Optional.of(Salvage.read(snapshot)) : Optional.empty();
+      saved.accept(
+          SnapshotFile.save(left.map(Salvage::snapshot).orElse(snapshot), target, progress));
+      left.ifPresent(it -> it.report(report, target));
     }
   }
 }

@@ -186,6 +186,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
         thread.report(new StandingEvent.RegistryRefused(refusal, System.nanoTime()));
       }
       if (!isRefusedAlready(String.valueOf(e.getMessage()))) {
+        thread.report(new StandingEvent.CopyRefused(String.valueOf(e.getMessage())));
         warning.warn(NO_COPY, String.valueOf(e.getMessage()));
       }
       abandon(Stage.GIVEN_UP, String.valueOf(e.getMessage()), follower.merges());

@@ -1,5 +1,6 @@
 package io.registrar.internal.recovery;
 
+import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.calls.HangGuard;
 import io.registrar.internal.calls.Place;
 import io.registrar.internal.header.RegistryHeader;
@@ -100,7 +101,7 @@ record FetchedRegistry(
     } catch (UnreadableRecordsException e) {
       throw Unreadable.refusal(e, version);
     } catch (IllegalArgumentException e) {
-      throw new UnfitRegistryException("the registry is damaged: " + e.getMessage(), e);
+      throw new UnfitRegistryException(DamageAdvice.backup(String.valueOf(e.getMessage())), e);
     }
   }
 }

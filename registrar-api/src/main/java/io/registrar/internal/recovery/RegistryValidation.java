@@ -2,6 +2,7 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryState;
+import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.witness.UnfitRegistryException;
@@ -120,7 +121,8 @@ public final class RegistryValidation {
       throw new UnfitRegistryException(
           "the storage holds something, but not a registry of this program: its header cannot be read ("
               + e.getMessage()
-              + "); use another registry name or location",
+              + "); use another registry name or location. If the header was changed by hand, only a"
+              + " snapshot from a master that still leads, or a backup, helps",
           e);
     }
   }
@@ -169,17 +171,17 @@ public final class RegistryValidation {
       return;
     }
     throw new UnfitRegistryException(
-        "the registry is damaged: its header counts "
-            + header.records()
-            + " records with digest "
-            + header.digest()
-            + ", and the storage holds "
-            + records.size()
-            + " with digest "
-            + records.digest()
-            + "; "
-            + explain(header, records)
-            + ": restore the original records",
+        DamageAdvice.salvage(
+            "its header counts "
+                + header.records()
+                + " records with digest "
+                + header.digest()
+                + ", and the storage holds "
+                + records.size()
+                + " with digest "
+                + records.digest()
+                + "; "
+                + explain(header, records)),
         null);
   }
 

@@ -157,6 +157,8 @@ public record Standing(
       return disproved(Kind.MOVED, read.begunAt()).disproved(Kind.UNREADABLE, read.begunAt());
     } else if (event instanceof StandingEvent.RegistryRefused refused) {
       return afterRefusal(refused.why(), refused.at());
+    } else if (event instanceof StandingEvent.CopyRefused copy) {
+      return with(Kind.NO_COPY.of(": " + copy.why()));
     } else if (event instanceof StandingEvent.WitnessTried tried) {
       return new Standing(
               rules, phase, troubles, checkFailed, witnessWorked || tried.failure().isEmpty())

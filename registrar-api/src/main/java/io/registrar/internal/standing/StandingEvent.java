@@ -38,6 +38,9 @@ public sealed interface StandingEvent {
   /** The header is not acceptable, the registry has moved, or a record cannot be read. */
   record RegistryRefused(UnfitRegistryException why, long at) implements StandingEvent {}
 
+  /** The storage answers, but its records are damaged. */
+  record CopyRefused(String why) implements StandingEvent {}
+
   record WitnessTried(Optional<String> failure) implements StandingEvent {}
 
   record VoteChecked(boolean votes) implements StandingEvent {}

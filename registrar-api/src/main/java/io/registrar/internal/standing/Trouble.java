@@ -63,7 +63,7 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
     // These concern a standby's storage and its copy.
     NOT_REACHED("it has not reached its storage yet", Effect.STALLS_COPY),
     OUTAGE("it cannot reach its storage: %s", Effect.STALLS_COPY),
-    NO_COPY("it has no copy of the records yet", Effect.STALLS_COPY),
+    NO_COPY("it has no copy of the records yet%s", Effect.STALLS_COPY),
     STALE_COPY("it has no current copy of the records", Effect.STALLS_COPY),
     STORAGE_CLOSED("its storage is not open", Effect.STALLS_COPY),
     NO_VOTE("it does not vote, or is behind"),

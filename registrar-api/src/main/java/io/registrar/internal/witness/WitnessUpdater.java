@@ -57,7 +57,11 @@ public final class WitnessUpdater {
         updater.write(witness);
       } catch (IOException e) {
         throw new UnfitRegistryException(
-            "the witness " + witness.file() + " cannot be written: " + e.getMessage(),
+            "the witness "
+                + witness.file()
+                + " cannot be written: "
+                + e.getMessage()
+                + "; make room on its disk, or correct its directory's rights",
             new UnwritableWitnessException(witness.file(), e));
       }
       updater.writer.scheduleWithFixedDelay(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.Sql;
+import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.jdbc.internal.SqlScripts;
 import io.registrar.jdbc.internal.Watchdog;
@@ -119,7 +120,7 @@ record MySqlRecords(String name) implements SqlRecords {
       ResultSet row = statement.executeQuery("select kind, id, value" + FROM + where);
       List<StoredRecord> found = new ArrayList<>();
       while (row.next()) {
-        RecordKey key = new RecordKey(row.getString(1), new String(row.getBytes(2), UTF_8));
+        RecordKey key = SqlFailures.keyOfRow(row.getString(1), new String(row.getBytes(2), UTF_8));
         found.add(new StoredRecord(key, row.getBytes(3)));
       }
       return found;

@@ -104,7 +104,7 @@ record PostgresRecords(RegistryName registry) implements SqlRecords {
       statement.setInt(5, PAGE_BYTES);
       try (ResultSet row = statement.executeQuery()) {
         while (row.next()) {
-          RecordKey key = new RecordKey(row.getString(1), row.getString(2));
+          RecordKey key = SqlFailures.keyOfRow(row.getString(1), row.getString(2));
           page.add(new StoredRecord(key, row.getBytes(3)));
         }
       }

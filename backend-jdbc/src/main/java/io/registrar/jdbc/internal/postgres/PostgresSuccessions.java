@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Keeps each succession as a row of {@code registrar_schema}, where earlier releases ignore it. Its
@@ -16,7 +17,7 @@ import java.util.List;
  */
 record PostgresSuccessions(RegistryName registry) implements Successions {
   private static final String HAS_TABLE =
-      "select where to_regclass('registrar_schema') is not null";
+      "select where to_regclass('registrar_schema') is not null and to_regclass('registrar_head') is not null";
 
   private static final String READ =
       """
@@ -36,11 +37,8 @@ record PostgresSuccessions(RegistryName registry) implements Successions {
 
   @Override
   public List<Successor> of(long old, Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet table = statement.executeQuery(HAS_TABLE)) {
-      if (!table.next()) {
-        return List.of();
-      }
+    if (!hasTables(connection)) {
+      return List.of();
     }
     try (PreparedStatement read = connection.prepareStatement(READ)) {
       read.setLong(1, old);
@@ -52,6 +50,27 @@ record PostgresSuccessions(RegistryName registry) implements Successions {
         }
         return all;
       }
+    }
+  }
+
+  @Override
+  public Optional<Long> lastWrittenOn(Connection connection) throws SQLException {
+    if (!hasTables(connection)) {
+      return Optional.empty();
+    }
+    try (PreparedStatement read =
+        connection.prepareStatement("select system_id from registrar_head where name = ?")) {
+      read.setString(1, registry.text());
+      try (ResultSet row = read.executeQuery()) {
+        return row.next() ? Optional.of(row.getLong(1)) : Optional.empty();
+      }
+    }
+  }
+
+  private static boolean hasTables(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet table = statement.executeQuery(HAS_TABLE)) {
+      return table.next();
     }
   }
 

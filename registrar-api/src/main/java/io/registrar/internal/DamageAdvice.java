@@ -1,0 +1,35 @@
+package io.registrar.internal;
+
+/** The ways out of a damaged registry. They come before the finding, since a stop may close one. */
+public final class DamageAdvice {
+  private static final String FROM_THE_LEADER =
+      "the registry is damaged. If a master still leads, stop no master: stop the writers, and run"
+          + " 'registrar snapshot save FILE --master=LEADER_URL'. Otherwise ";
+  private static final String SALVAGE =
+      "run 'registrar snapshot save FILE --salvage' with the storage's flags";
+  private static final String FOUND =
+      ". See \"Records changed by hand\" in the runbook. The damage: ";
+
+  private DamageAdvice() {}
+
+  /** For records that can be read, and do not match their header. */
+  public static String salvage(String finding) {
+    return FROM_THE_LEADER + SALVAGE + FOUND + finding;
+  }
+
+  /** For a storage that can be read once the operator has taken a step. */
+  public static String salvageAfter(String step, String finding) {
+    return FROM_THE_LEADER + step + ", and " + SALVAGE + FOUND + finding;
+  }
+
+  /** For a running leader's finding, of which only a new takeover can tell the extent. */
+  public static String restart(String finding) {
+    return finding
+        + "; restart this master, which then checks the registry and names the next step";
+  }
+
+  /** For a storage whose header is gone or corrupt. */
+  public static String backup(String finding) {
+    return FROM_THE_LEADER + "only a backup helps" + FOUND + finding;
+  }
+}
