@@ -257,7 +257,7 @@ class ArchitectureTest {
           .dependOnClassesThat(
               resideInAPackage("io.registrar..internal..")
                   .and(resideOutsideOfPackage("io.registrar.spring.."))
-                  .and(not(simpleName("StagedStop").or(simpleName("ListenerList")))));
+                  .and(not(simpleName("StarterHooks").or(simpleName("ListenerList")))));
 
   @ArchTest
   static final ArchRule theStartersPartsDoNotKnowItsConfigurations =

@@ -1,7 +1,9 @@
 package io.registrar.zookeeper;
 
 import io.registrar.internal.CallGate;
+import io.registrar.internal.ElectionCheck;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.ClosedException;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -23,7 +25,7 @@ import org.apache.zookeeper.OpResult;
  * A leader gives up as soon as its connection is lost, and at the latest when its {@link
  * SessionLease} runs out.
  */
-final class LatchElection implements Election {
+final class LatchElection implements Election, ElectionCheck {
   private final CallGate calls;
   private final EnsembleClient ensemble;
   private final Layout layout;
@@ -199,6 +201,11 @@ final class LatchElection implements Election {
     if (error != Code.NONODE) {
       throw failures.refused("looking up the leader", path, error);
     }
+  }
+
+  @Override
+  public void requireUsable() throws ClosedException {
+    ensemble.requireLogin();
   }
 
   /** Ends all candidacies and leaderships. */

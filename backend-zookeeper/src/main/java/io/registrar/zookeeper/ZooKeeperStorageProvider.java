@@ -133,7 +133,8 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
       throw new IllegalArgumentException(
           settings.spelling().of("zk_access")
               + " other than open needs credentials: give "
-              + settings.spelling().of("zk_credentials_file"));
+              + settings.spelling().of("zk_credentials_file")
+              + ", also beside SASL, which alone leaves the nodes open to everybody");
     }
     return new ConnectionSettings(
         zooKeeperUrl,

@@ -12,7 +12,9 @@ public interface Succession {
   /** Whether the last leader gave its lease up on purpose, and so will not try to regain it. */
   boolean leaderResigned();
 
-  /** Tells the others, from now on, whether this process's master is out of order. */
+  /**
+   * Tells the others, from now on, whether this process's master is out of order or never leads.
+   */
   void refuseWhile(BooleanSupplier refuses);
 
   /** Lets the election end this process's term when another master would lead better. */
@@ -25,7 +27,7 @@ public interface Succession {
     void ifLeading(Runnable first);
   }
 
-  /** Whether the master of this member has said that it is out of order. */
+  /** Whether the master of this member has said that it would not lead. */
   boolean wouldRefuse(int member);
 
   /** The id of this process's member. */

@@ -25,6 +25,9 @@ final class AwaitedLead {
 
   static Registrar within(Duration timeout, ElectorLoop loop, ElectorState state)
       throws UnavailableException, InterruptedException {
+    if (state.neverLeads()) {
+      throw new UnavailableException("this master never leads; send writes to the leader");
+    }
     Deadline deadline = Deadline.after(timeout);
     // If the elector will end on an unreadable record, wait for that end, which has the cause.
     boolean givesUp =

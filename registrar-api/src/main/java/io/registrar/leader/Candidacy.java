@@ -39,6 +39,7 @@ final class Candidacy {
   private final StepDownSignal stepDownSignal;
   private final PauseDetector pauseDetector;
   private final Duration patience;
+  private final Abstention abstention;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private final DeduplicatedWarning fault = new DeduplicatedWarning(LOG);
 
@@ -56,6 +57,8 @@ final class Candidacy {
     this.stepDownSignal = stepDownSignal;
     this.pauseDetector = pauseDetector;
     this.patience = settings.patience();
+    this.abstention = new Abstention(state, stepDownSignal);
+    state.addedWarnings.add(abstention::warning);
   }
 
   /** After a handover, gives other masters time to take over. */
@@ -91,7 +94,8 @@ final class Candidacy {
    */
   Leadership campaign(Election election)
       throws StorageException, UnfitRegistryException, InterruptedException {
-    if (!stepDownSignal.interruptibly(() -> state.copy().await(COPY_WITHIN))) {
+    if (!state.neverLeads()
+        && !stepDownSignal.interruptibly(() -> state.copy().await(COPY_WITHIN))) {
       LOG.info("this master stands for election without a copy of the records");
     }
     HoldBack holdBack =
@@ -131,18 +135,22 @@ final class Candidacy {
   }
 
   /** Waits while this master stays out, or a takeover would only fence the others and fail. */
-  void awaitChance() throws UnfitRegistryException, InterruptedException {
-    while (!mayTakeOver(restartThreads())) {
-      state.copy().refresh(Duration.ZERO);
-      stepDownSignal.pause(POLL_MILLIS);
+  void awaitChance() throws StorageException, UnfitRegistryException, InterruptedException {
+    while (true) {
+      Standing now = restartThreads();
+      if (state.neverLeads() || now.staysOut()) {
+        abstention.sitOut();
+      } else if (now.mayCampaign() || state.repair().isAsked()) {
+        return;
+      } else {
+        state.copy().refresh(Duration.ZERO);
+        stepDownSignal.pause(POLL_MILLIS);
+      }
     }
   }
 
-  private boolean mayTakeOver(Standing now) {
-    return !now.staysOut() && (now.mayCampaign() || state.repair().isAsked());
-  }
-
-  private void awaitTurn(HoldBack holdBack) throws UnfitRegistryException, InterruptedException {
+  private void awaitTurn(HoldBack holdBack)
+      throws StorageException, UnfitRegistryException, InterruptedException {
     awaitChance();
     while (holdBack.applies(System.nanoTime())) {
       if (anotherLeads()) {

@@ -43,6 +43,7 @@ public final class ElectorBuilder {
   private String application = "";
   private AfterLostLead afterLostLead = AfterLostLead.STANDBY;
   private boolean awaitsRepair = true;
+  private boolean neverLeads;
   private Duration copyAge = ElectorSettings.COPY_AGE;
   private Duration patience = ElectorSettings.DEFAULT_PATIENCE;
   private Optional<CrashAddress> crashDetection = Optional.empty();
@@ -167,6 +168,19 @@ public final class ElectorBuilder {
     return this;
   }
 
+  /**
+   * Keeps this master out of the election for good, as for a web instance beside workers. It
+   * follows, reads and watches as any standby does, is in order, and votes on the replicated log.
+   * It {@linkplain LeaderElector#warnings warns} once nobody has led for 30 seconds. On a storage
+   * without an election, the elector ends.
+   *
+   * @since 1.4.0
+   */
+  public ElectorBuilder neverLead() {
+    neverLeads = true;
+    return this;
+  }
+
   /** Sets the age at which a standby's copy is read again; zero or more, 5 seconds by default. */
   public ElectorBuilder copyAge(Duration most) {
     copyAge = ElectorSettings.notNegative(most, "copy's age");
@@ -228,6 +242,7 @@ public final class ElectorBuilder {
             patience,
             address,
             awaitsRepair,
+            neverLeads,
             crashDetection,
             lateRunLimit);
     settings.registrar().witness().map(Witness::file).ifPresent(ElectorBuilder::warnOfOtherWitness);

@@ -14,17 +14,14 @@ import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
-import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.record.Records;
-import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -59,16 +56,14 @@ final class ElectorLoop {
 
   // Confined to the elector's thread.
   private final Backoff backoff = new Backoff();
-  private StorageSource source;
+  private final StorageOpenings openings;
   private Optional<Records> justMoved = Optional.empty();
   private boolean standsBy;
   private boolean warmedUp;
-  private boolean reopens;
-  private Map<String, Long> remembered = Map.of();
 
   ElectorLoop(
       StorageSource source, ElectorSettings options, LeaderListener listener, ElectorState state) {
-    this.source = source;
+    this.openings = new StorageOpenings(source, state, stepDownSignal);
     this.options = options;
     this.listener = listener;
     this.state = state;
@@ -200,7 +195,7 @@ final class ElectorLoop {
   private TermEnd loop() throws InterruptedException {
     state.listensAt(stepDownSignal.await(options.address()));
     while (true) {
-      TermEnd why = reopens ? tryToLead() : tryToLead().atFirstOpening();
+      TermEnd why = openings.isFirst() ? tryToLead().atFirstOpening() : tryToLead();
       if (stepDownSignal.isSet()) {
         return TermEnd.CLOSED;
       }
@@ -215,10 +210,7 @@ final class ElectorLoop {
       }
       warning.warn("this master does not lead, and stands by", why.explanation());
       if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
-        Optional<OpenStorage> last = state.storage();
-        state.closeStorage();
-        remembered = last.map(OpenStorage::forReopening).orElse(remembered);
-        reopens = true;
+        openings.discard();
       }
       // Follow the storage before pausing, so that listeners see the next leader's changes at once.
       state.keepWarm();
@@ -234,7 +226,7 @@ final class ElectorLoop {
   private TermEnd tryToLead() throws InterruptedException {
     OpenStorage storage;
     try {
-      storage = openStorage();
+      storage = openings.open();
     } catch (UnfitRegistryException e) {
       return Takeover.refused(e, state, options);
     } catch (StorageException | IllegalArgumentException e) {
@@ -253,30 +245,6 @@ final class ElectorLoop {
     }
   }
 
-  private OpenStorage openStorage()
-      throws StorageException, UnfitRegistryException, InterruptedException {
-    Optional<OpenStorage> open = state.storage();
-    if (open.isPresent()) {
-      return open.get();
-    }
-    RegistrarOptions now = state.placement().options();
-    OpenStorage opened;
-    try (var call = state.calls.enter(Place.STORAGE, now.fetchTimeout())) {
-      opened = stepDownSignal.interruptibly(() -> OpenStorage.open(source, now, remembered));
-    }
-    if (state.standing().has(Trouble.Kind.LAST_ATTEMPT_FAILED)) {
-      LOG.info("the storage is open");
-    }
-    state.use(source, opened).ifPresent(OpenStorage::close);
-    if (opened.election().isEmpty()
-        && opened.storage().capabilities().contains(Capability.SHARED)) {
-      LOG.warn(
-          "this storage can be shared, but has no election: this master leads at once, and fences"
-              + " any other that leads; run only one master on it");
-    }
-    return opened;
-  }
-
   /** Waits for the lease; empty if the storage has no election. */
   private Optional<ElectionLease> awaitLease(OpenStorage storage)
       throws StorageException, UnfitRegistryException, InterruptedException {
@@ -285,12 +253,13 @@ final class ElectorLoop {
       return Optional.empty();
     }
     Election election = storage.election().get();
-    state.announce();
+
     if (election instanceof Succession succession) {
-      succession.refuseWhile(() -> !state.health().isInOrder());
+      succession.refuseWhile(() -> state.neverLeads() || !state.health().isInOrder());
       succession.handOverWith(
           first -> term.ifPresent(now -> now.endAfter(first, TermEnd.SLOW_DISK)));
     }
+    state.announce();
     Leadership won = offered(election, win(election));
     ElectionLease lease =
         new ElectionLease(
@@ -370,21 +339,21 @@ final class ElectorLoop {
   }
 
   private void follow(PendingMove move, Records records) {
-    source = move.switchOver(state);
+    openings.follow(move);
     justMoved = Optional.of(records);
   }
 
   private void standBy() {
     if (!standsBy) {
       standsBy = true;
-      LOG.info("{} stands by", candidacy.name());
+      LOG.info("{} stands by{}", candidacy.name(), state.neverLeads() ? ", and never leads" : "");
       state.terms().standBy();
       state.calls.run(Place.LEADER_LISTENER, listener::standBy);
     }
   }
 
   private void warmUp() {
-    if (!warmedUp) {
+    if (!warmedUp && !state.neverLeads()) {
       warmedUp = true;
       RegistrarWarmUp.begin(options.registrar(), listener, state.calls);
     }

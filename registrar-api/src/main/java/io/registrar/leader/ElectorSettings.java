@@ -20,6 +20,7 @@ record ElectorSettings(
     Duration patience,
     CompletableFuture<String> address,
     boolean awaitsRepair,
+    boolean neverLeads,
     Optional<CrashAddress> crashDetection,
     Duration lateRunLimit) {
   static final Duration COPY_AGE = Duration.ofSeconds(5);

@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an elector's threads share: who this master is, its storage and its copy. Thread-safe. */
@@ -56,6 +57,7 @@ final class ElectorState implements ElectorView {
   final List<Supplier<Optional<String>>> addedWarnings = new CopyOnWriteArrayList<>();
   final StandingCell standing;
   private final LocalCopy copy;
+  private final boolean neverLeads;
   private final Object announcing = new Object();
   private final Terms terms = new Terms();
   private final PendingRepair repair = new PendingRepair();
@@ -76,6 +78,7 @@ final class ElectorState implements ElectorView {
     RegistrarOptions options = settings.registrar();
     var limits = new CallVerdict.Limits(options.storeTimeout(), options.operationLimit());
     calls = new ForeignCalls(new CallWatcher(limits, this::stage));
+    neverLeads = settings.neverLeads();
     observers = new Observers(calls);
     copy = new LocalCopy(standing);
     otherApplication = new OtherApplication(settings.registrar().master(), copy);
@@ -243,6 +246,15 @@ final class ElectorState implements ElectorView {
         : copy.inspect(placement.options().master()).map(reported::after).orElse(reported);
   }
 
+  List<String> warnings() {
+    return Stream.of(
+            otherApplication.warning().stream(),
+            calls.watcher.warnings().stream(),
+            addedWarnings.stream().flatMap(source -> source.get().stream()))
+        .flatMap(warnings -> warnings)
+        .toList();
+  }
+
   LeaderHealth health() {
     Standing now = askedStanding();
     LeaderHealth.State shown =
@@ -287,6 +299,11 @@ final class ElectorState implements ElectorView {
   @Override
   public Optional<Storage> lastStorage() {
     return lastStorage;
+  }
+
+  @Override
+  public boolean neverLeads() {
+    return neverLeads;
   }
 
   @Override

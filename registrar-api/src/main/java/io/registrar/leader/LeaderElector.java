@@ -7,7 +7,7 @@ import io.registrar.RegistrarObserver;
 import io.registrar.RegistryMove;
 import io.registrar.internal.outcome.SharedFuture;
 import io.registrar.leader.internal.ElectorView;
-import io.registrar.leader.internal.StagedStop;
+import io.registrar.leader.internal.StarterHooks;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * [For embedders] The place to start: it keeps an application's official records, on one instance
@@ -120,7 +119,7 @@ public class LeaderElector implements AutoCloseable {
 
   /** Gives our own modules the {@link ElectorView} without adding a public method for it. */
   private static final class Viewable extends LeaderElector
-      implements ElectorView.Source, StagedStop {
+      implements ElectorView.Source, StarterHooks {
     Viewable(ElectorState state, ElectorLoop loop) {
       super(state, loop);
     }
@@ -134,6 +133,11 @@ public class LeaderElector implements AutoCloseable {
     public void spareTheSilent() {
       super.loop.spareTheSilent();
     }
+
+    @Override
+    public boolean neverLeads() {
+      return super.state.neverLeads();
+    }
   }
 
   /**
@@ -141,7 +145,7 @@ public class LeaderElector implements AutoCloseable {
    * result: that gives up the lead.
    *
    * @throws UnavailableException if the time is up or the elector has ended, and at once if it
-   *     cannot read a record that has not been repaired; the message says why
+   *     never leads, or cannot read a record that has not been repaired; the message says why
    */
   public Registrar awaitLead(Duration timeout) throws UnavailableException, InterruptedException {
     return AwaitedLead.within(timeout, loop, state);
@@ -176,12 +180,7 @@ public class LeaderElector implements AutoCloseable {
    * ElectorBuilder#application another application}. Does not block.
    */
   public List<String> warnings() {
-    return Stream.of(
-            state.otherApplication.warning().stream(),
-            state.calls.watcher.warnings().stream(),
-            state.addedWarnings.stream().flatMap(source -> source.get().stream()))
-        .flatMap(warnings -> warnings)
-        .toList();
+    return state.warnings();
   }
 
   /**

@@ -11,6 +11,7 @@ public record LeaderHealth(State state, String explanation) {
    * Whether the cluster can count on this master, so that another may be restarted. A leader is in
    * order while it answers its callers. A standby is in order if it could take over now: it reaches
    * its storage, would accept the registry, has a current copy and, on the replicated log, votes.
+   * The same goes for one that {@linkplain ElectorBuilder#neverLead never leads}.
    */
   public boolean isInOrder() {
     return state != State.ENDED && explanation.isEmpty();

@@ -92,6 +92,7 @@ public final class LeaderOptions {
         patience,
         address,
         false,
+        false,
         Optional.empty(),
         LateRuns.LIMIT);
   }

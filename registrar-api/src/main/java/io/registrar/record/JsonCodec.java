@@ -39,7 +39,10 @@ public final class JsonCodec<V> implements Codec<V> {
     fast = FastJson.CLASSES.contains(type.getName()) ? new FastJson<>(type, DIGEST) : null;
     roundTripCheck = new RoundTripCheck(type);
     // Where Jackson is sure to be needed, the first operation should not wait for it to load.
-    general = fast == null ? new JacksonCodec<>(type) : null;
+    if (fast == null) {
+      general = new JacksonCodec<>(type);
+      IgnoredAnnotations.warnOf(type);
+    }
   }
 
   private JsonCodec(Class<V> type, List<Module> modules) {

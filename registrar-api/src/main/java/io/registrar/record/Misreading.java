@@ -23,7 +23,7 @@ final class Misreading {
       for (String field : List.copyOf(fields)) {
         LOG.warn(
             key.kind() + "/" + field,
-            "the record {} is read with a loss, because the type of its field {} cannot hold what is stored; use the type that wrote it, or correct the record with 'registrar put'; SnapshotCheck.misread() lists all such records",
+            "the record {} is read with a loss, because its field {} cannot hold what is stored, or is named otherwise there; use the type that wrote it, or correct the record with 'registrar put'; SnapshotCheck.misread() lists all such records",
             key,
             field);
       }

@@ -87,9 +87,9 @@ public final class SnapshotCheck {
   }
 
   /**
-   * The records that are read with a loss, as a stored 0.5 is by an {@code int}; in order, each
-   * with the fields. A master leads with them, and logs a warning. Only a {@link JsonCodec} finds
-   * any.
+   * The records that are read with a loss, as a stored 0.5 is by an {@code int}, or a stored {@code
+   * last_number} by a component {@code lastNumber}; in order, each with the fields. A master leads
+   * with them, and logs a warning. Only a {@link JsonCodec} finds any.
    */
   public Map<RecordKey, String> misread() {
     return Collections.unmodifiableMap(misread);

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.CapturedLog;
 import io.registrar.Registrar;
-import io.registrar.leader.internal.StagedStop;
+import io.registrar.leader.internal.StarterHooks;
 import io.registrar.memory.SharedMemory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -151,7 +151,7 @@ class PeriodicListenerTest {
   void aTaskRunsWhileRequestsDrain() throws Exception {
     try (var elector = start("a", SHORT, registrar -> runs.incrementAndGet())) {
       elector.awaitLead(PATIENCE);
-      ((StagedStop) elector).spareTheSilent();
+      ((StarterHooks) elector).spareTheSilent();
       runs.set(0);
       await().atMost(PATIENCE).until(() -> runs.get() > 2);
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.registrar.CapturedLog;
@@ -22,6 +23,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A field whose type cannot hold what is stored is named, and no other is. */
 class MisreadingTest {
@@ -131,6 +133,31 @@ class MisreadingTest {
           .contains("misread-job/j1", "field weight")
           .doesNotContain("0.5");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"last_number", "LAST-NUMBER", "LastNumber", "last.number", "lastnumber"})
+  void anAbsentComponentThatIsStoredInAnotherSpellingIsLost(String stored) {
+    record Counter(String id, long lastNumber) {}
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Tolerant(long lastNumber) {}
+    record Outer(List<Counter> counters, Tolerant tolerant, Map<String, Long> map) {}
+    Map<String, Boolean> losses =
+        Map.of(
+            "'counters':[{'X':1,'id':'a'}]", true,
+            "'counters':[{'id':'a','lastNumber':1},{'id':'b','X':1}]", true,
+            "'tolerant':{'X':1}", true,
+            "'counters':[{'X':1,'lastNumber':2}]", false,
+            "'counters':[{'X':null}]", false,
+            "'counters':[{'next_number':1}],'map':{'X':1}", false);
+    losses.forEach(
+        (fields, loses) -> {
+          Set<String> lost = LostFields.begin();
+          JsonCodec.of(Outer.class).decode(json(fields.replace("X", stored)));
+          assertThat(lost)
+              .as(fields)
+              .isEqualTo(loses ? Set.of("lastNumber (stored as " + stored + ")") : Set.of());
+        });
   }
 
   private static Set<String> lost(String fields) {

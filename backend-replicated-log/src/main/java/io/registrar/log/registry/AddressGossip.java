@@ -95,7 +95,7 @@ final class AddressGossip {
         masters.put(from, master);
       }
       // Earlier releases end the note before this byte, and ignore it.
-      if (in.read() == 1 && masters.containsKey(from)) {
+      if (in.read() == 1 && (refusing.size() < MAX_MEMBERS || refusing.contains(from))) {
         refusing.add(from);
       } else {
         refusing.remove(from);

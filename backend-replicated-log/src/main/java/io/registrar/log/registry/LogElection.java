@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.ElectionCheck;
 import io.registrar.internal.Succession;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.Bytes;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Leader election through the log's lease: the coordinator is the elected master. Only one
  * candidate per process campaigns at a time; the others queue.
  */
-final class LogElection implements Election, Succession, AutoCloseable {
+final class LogElection implements Election, Succession, ElectionCheck, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogElection.class);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -103,7 +104,7 @@ final class LogElection implements Election, Succession, AutoCloseable {
       hasTurn = awaitTurn(deadline);
       while (hasTurn && !won) {
         requireOpen();
-        requireRunning();
+        requireUsable();
         firstLead.await(() -> closed, deadline);
         awaitOthers(deadline);
         OptionalLong lease = transfer.campaign(log, deadline.leftNanos());
@@ -269,7 +270,8 @@ final class LogElection implements Election, Succession, AutoCloseable {
   }
 
   /** A candidate on a failed replica would wait forever; the storage must be reopened. */
-  private void requireRunning() throws ClosedException {
+  @Override
+  public void requireUsable() throws ClosedException {
     Throwable failure = log.status().failure();
     if (failure != null) {
       throw new ClosedException(ReplicaReadiness.describe(log.status(), spelling), failure);

@@ -88,7 +88,7 @@ final class MemberReports {
     }
     if (all.stream().anyMatch(it -> refuses.test(it.id()) && isNamed(it, candidate))) {
       throw new UnavailableException(
-          "'" + candidate + "' is not in order; 'registrar status' shows why");
+          "'" + candidate + "' is not in order, or never leads; 'registrar status' shows why");
     }
     List<MemberReport> ready = ready(all, refuses);
     return ready.stream()

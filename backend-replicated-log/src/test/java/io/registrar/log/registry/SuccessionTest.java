@@ -144,11 +144,12 @@ class SuccessionTest {
       Election one = ensemble.open(1, 1, 2).election();
       Election two = ensemble.open(2, 1, 2).election();
       AtomicBoolean refuses = new AtomicBoolean(true);
-      two.announce(new Candidate("m2", "http://m2"));
       ((Succession) two).refuseWhile(refuses::get);
       Leadership lead = one.campaign(FIRST, CALL).orElseThrow();
 
-      Deadline.after(CALL).await("it refuses", () -> ((Succession) one).wouldRefuse(2));
+      Deadline.after(CALL)
+          .await("it refuses, even without an address", () -> ((Succession) one).wouldRefuse(2));
+      two.announce(new Candidate("m2", "http://m2"));
       assertThatThrownBy(() -> one.nameSuccessor("2"))
           .isInstanceOf(UnavailableException.class)
           .hasMessageContaining("'2' is not in order");

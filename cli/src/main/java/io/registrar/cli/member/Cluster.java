@@ -55,6 +55,19 @@ record Cluster(List<MasterReport> masters) {
     return splits;
   }
 
+  /** A warning if only masters that never lead stand by. One worker may be all that is wanted. */
+  Optional<String> withoutSuccessor() {
+    List<String> never =
+        masters.stream().filter(MasterReport::neverLeads).map(MasterReport::address).toList();
+    boolean could =
+        masters.stream()
+            .anyMatch(
+                it -> it.responded() && !it.leads() && !it.neverLeads() && it.trouble().isEmpty());
+    return never.isEmpty() || could
+        ? Optional.empty()
+        : Optional.of("no standby could lead; these are set never to: " + String.join(", ", never));
+  }
+
   /** The leader's status, or else that of the first master that responded. */
   private JsonNode best() {
     return leader()

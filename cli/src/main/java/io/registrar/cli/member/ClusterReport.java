@@ -67,6 +67,9 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
         .map(JsonNode::asText)
         .distinct()
         .forEach(warning -> out.println("warning: " + Cells.printable(warning)));
+    cluster
+        .withoutSuccessor()
+        .ifPresent(warning -> out.println("warning: " + Cells.printable(warning)));
     printProblems(out, found.stream().filter(sentence -> !splits.contains(sentence)).toList());
     if (gate.isEmpty() && !cluster.knowsAllMasters()) {
       out.println(

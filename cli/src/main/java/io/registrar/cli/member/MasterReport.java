@@ -45,6 +45,10 @@ record MasterReport(URI asked, JsonNode status, String failure, Duration clock, 
     return status.path("state").asText().equals("leading");
   }
 
+  boolean neverLeads() {
+    return status.path("neverLeads").asBoolean();
+  }
+
   /** Why it says that it is not in order; empty if it is, or did not respond. */
   Optional<String> trouble() {
     String said = status.path("trouble").asText();

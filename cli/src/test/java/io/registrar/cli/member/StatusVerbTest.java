@@ -57,6 +57,21 @@ class StatusVerbTest {
   }
 
   @Test
+  void itWarnsIfNoStandbyCouldLeadAndTheGateCountsThemAll() throws Exception {
+    String first = masters.start(leader);
+    String second = masters.start(standby);
+    leader.to("GET /status", leading(first, second, "healthy", 88, 50, Duration.ZERO));
+    standby.to(
+        "GET /status",
+        standingBy(first, second, Instant.now())
+            .replace("'inOrder'", "'id':'b','neverLeads':true,'inOrder'"));
+
+    assertThat(masters.run(new StatusVerb(), "--expect=2", "--master=" + first)).isZero();
+    assertThat(masters.printed())
+        .contains("warning: no standby could lead; these are set never to: " + second);
+  }
+
+  @Test
   void overdueRecordsAreShownAsTextAndLeaveTheExitStatus() throws Exception {
     String first = masters.start(leader);
     String second = masters.start(standby);

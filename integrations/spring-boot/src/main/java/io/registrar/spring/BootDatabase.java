@@ -112,7 +112,8 @@ final class BootDatabase {
             + URL
             + ". Write it as jdbc:postgresql://HOST/DATABASE, or with mariadb or mysql, and the login"
             + " in spring.datasource.username and password; or give Registrar a URL of its own in"
-            + " registrar.options.jdbc-url");
+            + " registrar.options.jdbc-url. In a test on H2 or another embedded database, set"
+            + " registrar.storage=in_memory");
     return new LoginUrl(url);
   }
 

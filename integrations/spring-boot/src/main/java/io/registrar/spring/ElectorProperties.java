@@ -35,6 +35,9 @@ final class ElectorProperties {
     set("copy-age", given.copyAge(), builder::copyAge);
     set("patience", given.patience(), builder::patience);
     set("after-lost-lead", given.afterLostLead(), builder::afterLostLead);
+    if (given.neverLead() && !given.storage().equals("in_memory")) { // a test needs its leader
+      builder.neverLead();
+    }
     if (!given.crashDetection().isBlank()) { // so that a profile can turn it off again
       set("crash-detection", given.crashDetection(), builder::crashDetection);
     }

@@ -2,6 +2,7 @@ package io.registrar.spring;
 
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderHealth;
+import io.registrar.leader.internal.StarterHooks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,9 @@ record HealthReport(String status, Map<String, Object> details) {
   static HealthReport of(LeaderElector elector, ForwardingState forwarding) {
     LeaderHealth now = elector.health();
     Map<String, Object> details = new LinkedHashMap<>(Map.of("state", now.state()));
+    if (elector instanceof StarterHooks hooks && hooks.neverLeads()) {
+      details.put("neverLeads", true);
+    }
     forwarding.surprise().ifPresent(text -> details.put("forwarding", text));
     List<String> warnings = elector.warnings();
     if (!warnings.isEmpty()) {

@@ -7,7 +7,6 @@ import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.LeaderListener;
 import io.registrar.leader.internal.ListenerList;
-import io.registrar.leader.internal.StagedStop;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.record.RecordType;
 import io.registrar.spi.UnavailableException;
@@ -126,10 +125,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
 
   @Override
   public void stop() {
-    LeaderElector elector = elector();
-    Runnable atTheGate = elector instanceof StagedStop staged ? staged::spareTheSilent : () -> {};
-    LockShutdown.standDown(
-        context, () -> ForwardingBeans.afterWrites(context, atTheGate, elector::standDown));
+    ApplicationStop.begin(context, elector());
   }
 
   @Override

@@ -29,8 +29,8 @@ final class ShedLockAutoConfiguration {
   }
 
   @Bean
-  LockShutdown registrarLockShutdown(ApplicationContext context) {
-    return new LockShutdown(
+  ApplicationStop registrarLockShutdown(ApplicationContext context) {
+    return new ApplicationStop(
         context,
         () -> stopGranting(context),
         () -> ownProviders(context).forEach(RegistrarLockProvider::close));

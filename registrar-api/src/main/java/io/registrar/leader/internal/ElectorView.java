@@ -30,6 +30,9 @@ public interface ElectorView {
   /** What the master thinks of itself now. Does not block. */
   Standing standing();
 
+  /** Whether this master is set never to stand for election. */
+  boolean neverLeads();
+
   LocalCopy copy();
 
   Terms terms();

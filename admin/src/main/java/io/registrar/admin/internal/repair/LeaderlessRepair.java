@@ -98,6 +98,10 @@ record LeaderlessRepair(LeaderElector elector) {
   <R> Outcome<R> run(Operation<R> operation, Principal principal)
       throws RegistrarException, InterruptedException {
     try {
+      if (ElectorView.of(elector).neverLeads()) {
+        throw new UnavailableException(
+            "nothing was changed: this master never leads, so ask one that can");
+      }
       return ElectorView.of(elector).repair().run(operation, principal, ELECTED_WITHIN);
     } catch (UnavailableException e) {
       throw RequestException.plain(503, String.valueOf(e.getMessage()));

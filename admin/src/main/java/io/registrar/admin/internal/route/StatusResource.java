@@ -98,6 +98,9 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
     json.writeBooleanField("inOrder", health.filter(LeaderHealth::isInOrder).isPresent());
     if (elector.isPresent()) {
       ElectorView view = ElectorView.of(elector.get());
+      if (view.neverLeads()) {
+        json.writeBooleanField("neverLeads", true);
+      }
       identity(json, view.placement().options().master());
       trouble(json, ctx, view, health.orElseThrow().explanation());
     }

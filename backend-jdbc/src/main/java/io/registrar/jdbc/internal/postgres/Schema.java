@@ -266,7 +266,7 @@ final class Schema {
             + ": "
             + SqlFailures.reason(e)
             + (" (" + PostgresFailures.CHANGING_USERS + ")")
-            + "; as the owner, run: "
+            + "; see \"Tables from a migration\" in docs/jdbc.md, or as the owner, run: "
             + grant(quoted(server.schema())),
         e);
   }

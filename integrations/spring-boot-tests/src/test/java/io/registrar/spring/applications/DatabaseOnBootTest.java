@@ -62,6 +62,12 @@ class DatabaseOnBootTest {
     assertThatThrownBy(() -> lead(application)).hasStackTraceContaining("no password was provided");
   }
 
+  @Test
+  void aTestOnH2IsToldWhatToUse() {
+    assertThatThrownBy(() -> lead(application(WithoutDatabase.class, "jdbc:h2:mem:test", "sa", "")))
+        .hasStackTraceContaining("registrar.storage=in_memory");
+  }
+
   private SpringApplicationBuilder application(
       Class<?> source, String at, String user, String password) {
     return new SpringApplicationBuilder(source)

@@ -33,6 +33,7 @@ import org.springframework.util.unit.DataSize;
  * @param copyAge The age at which a standby's copy is read again; 5s by default.
  * @param patience The longest time to regain a lease on a busy machine; 5s by default.
  * @param afterLostLead Whether a deposed leader stands by again, as by default, or ends.
+ * @param neverLead Whether this instance stays out of the election for good. Ignored in memory.
  * @param crashDetection HOST:PORT of a port by which standbys notice this instance's crash at once,
  *     on jdbc and zookeeper; off by default.
  * @param forward How a standby passes writing requests on to the leader.
@@ -59,6 +60,7 @@ public record RegistrarProperties(
     @Nullable Duration copyAge,
     @Nullable Duration patience,
     @Nullable AfterLostLead afterLostLead,
+    @DefaultValue("false") boolean neverLead,
     @DefaultValue("") String crashDetection,
     @DefaultValue Forward forward) {
   /**

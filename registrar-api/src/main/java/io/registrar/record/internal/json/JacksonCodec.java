@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,9 +62,13 @@ public final class JacksonCodec<V> {
 
   public V decode(byte[] bytes) {
     try {
+      Map<String, String> suspects = MisnamedFields.begin();
       V value = read(bytes);
       if (value == null) {
         throw new IllegalArgumentException("null is not a record");
+      }
+      if (!suspects.isEmpty()) {
+        MisnamedFields.confirm(suspects, mapping.mapper().readTree(bytes));
       }
       return value;
     } catch (IOException e) {

@@ -100,6 +100,7 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
             .build();
     ObjectMapper mapper =
         JsonMapper.builder(factory)
+            .addHandler(new MisnamedFields())
             .addModule(new JavaTimeModule())
             .addModule(new Jdk8Module())
             .addModule(LossyReads.module(!modules.isEmpty())) // first, so that it wraps last

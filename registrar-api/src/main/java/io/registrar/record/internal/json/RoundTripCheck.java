@@ -74,7 +74,12 @@ public final class RoundTripCheck {
         use == null || use.path.isEmpty() ? "" : "its component '" + use.path + "': ";
     String name = culprit.getSimpleName();
     String remedy;
-    if (use != null && use.as == Role.KEY) {
+    if (culprit.getName().startsWith("tools.jackson.")) {
+      remedy =
+          name
+              + " is Jackson 3's, and records are stored with Jackson 2; declare it as"
+              + " com.fasterxml.jackson.databind.JsonNode, or keep the JSON in a String";
+    } else if (use != null && use.as == Role.KEY) {
       remedy =
           "a map key cannot be converted to a "
               + name

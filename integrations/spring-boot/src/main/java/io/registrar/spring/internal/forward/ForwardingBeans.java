@@ -9,7 +9,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -34,21 +33,6 @@ public final class ForwardingBeans {
       return Binder.get(context.getEnvironment())
           .bind("registrar.forward.enabled", Boolean.class)
           .orElseGet(() -> false);
-    }
-  }
-
-  /**
-   * Takes this step once the writes in progress have ended, and admits no new ones meanwhile.
-   *
-   * @param atTheGate runs just before writes are turned away, which they are only with forwarding
-   */
-  public static void afterWrites(ApplicationContext context, Runnable atTheGate, Runnable step) {
-    WriteGate gate = context.getBeanProvider(WriteGate.class).getIfAvailable();
-    if (gate == null) {
-      step.run();
-    } else {
-      atTheGate.run();
-      gate.closeAround(step);
     }
   }
 

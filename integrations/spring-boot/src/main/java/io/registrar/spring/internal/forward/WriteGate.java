@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Admits writing requests while this instance leads, and counts them, so that a stop can wait. */
-final class WriteGate {
+public final class WriteGate {
   private static final Logger LOG = LoggerFactory.getLogger(WriteGate.class);
 
   /** A standby that was told to send its request does so at once, unless it has died. */
@@ -76,8 +76,8 @@ final class WriteGate {
     return running == 0 && !expects();
   }
 
-  /** Admits no more, lets the admitted finish, hands over, and lingers. */
-  void closeAround(Runnable handOver) {
+  /** Admits no more, and lets the admitted finish. */
+  public void closeAndDrain() {
     long begun = System.nanoTime();
     while (!closeAndIsIdle()) {
       if (System.nanoTime() - begun > drain.toNanos() || !pause(LOOK_MILLIS)) {
@@ -85,7 +85,10 @@ final class WriteGate {
         break;
       }
     }
-    handOver.run();
+  }
+
+  /** Gives the load balancer time to notice the stop. */
+  public void linger() {
     pause(linger.toMillis());
   }
 

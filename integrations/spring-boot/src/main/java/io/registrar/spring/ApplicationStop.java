@@ -1,5 +1,8 @@
 package io.registrar.spring;
 
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.StarterHooks;
+import io.registrar.spring.internal.forward.WriteGate;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -9,13 +12,11 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Lets the runs that hold a lock end before the elector stands down. A run may end only when it
- * hears of the shutdown, so Spring goes on telling the application meanwhile, and waits only before
- * it stops what a run may need.
- *
- * <p>This class names no type of ShedLock, which may be absent.
+ * The order in which an application stops: {@link #onApplicationEvent}, {@link #begin}, {@link
+ * #handOver} and {@link #stop}. {@code docs/shutdown.md} has the limits. An instance exists only
+ * with ShedLock, to wait for the runs that hold a lock; it names none of ShedLock's types.
  */
-final class LockShutdown implements ApplicationListener<ContextClosedEvent>, SmartLifecycle {
+final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, SmartLifecycle {
   /** Boot 3 and Boot 4 keep this number in different classes. */
   private static final int WEB_SERVER_DRAINS = DEFAULT_PHASE - 1024;
 
@@ -27,27 +28,35 @@ final class LockShutdown implements ApplicationListener<ContextClosedEvent>, Sma
   /**
    * @param stopGranting returns whether any run still holds a lock, and does not block
    */
-  LockShutdown(ApplicationContext context, BooleanSupplier stopGranting, Runnable awaitRuns) {
+  ApplicationStop(ApplicationContext context, BooleanSupplier stopGranting, Runnable awaitRuns) {
     this.context = context;
     this.stopGranting = stopGranting;
     this.awaitRuns = awaitRuns;
   }
 
-  /** Stands down now if no run holds a lock, and otherwise in the background, after the runs. */
-  static void standDown(ApplicationContext context, Runnable standDown) {
-    LockShutdown locks = context.getBeanProvider(LockShutdown.class).getIfAvailable();
+  /** In the default phase. A run may end only when Spring goes on, so this waits for none. */
+  static void begin(ApplicationContext context, LeaderElector elector) {
+    ApplicationStop locks = context.getBeanProvider(ApplicationStop.class).getIfAvailable();
     if (locks == null || !locks.stopGranting.getAsBoolean()) {
-      standDown.run();
+      handOver(context, elector, () -> {});
     } else {
-      Runnable afterRuns =
-          () -> {
-            locks.awaitRuns.run();
-            standDown.run();
-          };
       locks.standingDown =
           CompletableFuture.runAsync(
-              afterRuns, task -> new Thread(task, "registrar-stand-down").start());
+              () -> handOver(context, elector, locks.awaitRuns),
+              task -> new Thread(task, "registrar-stand-down").start());
     }
+  }
+
+  private static void handOver(
+      ApplicationContext context, LeaderElector elector, Runnable awaitRuns) {
+    awaitRuns.run();
+    var gate = context.getBeanProvider(WriteGate.class); // only with forwarding
+    if (gate.getIfAvailable() != null && elector instanceof StarterHooks staged) {
+      staged.spareTheSilent();
+    }
+    gate.ifAvailable(WriteGate::closeAndDrain);
+    elector.standDown();
+    gate.ifAvailable(WriteGate::linger);
   }
 
   @Override

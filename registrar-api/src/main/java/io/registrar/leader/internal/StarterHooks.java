@@ -1,10 +1,12 @@
 package io.registrar.leader.internal;
 
-/** For our own integration that turns requests away itself, before its elector stands down. */
-public interface StagedStop {
+/** What our Spring Boot starter needs of an elector, beyond its promised methods. */
+public interface StarterHooks {
   /**
    * From now on, the term still commits, grants holds and runs its tasks, but expires no record and
    * marks no agent.
    */
   void spareTheSilent();
+
+  boolean neverLeads();
 }

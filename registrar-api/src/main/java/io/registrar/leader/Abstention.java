@@ -1,0 +1,89 @@
+package io.registrar.leader;
+
+import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.ElectionCheck;
+import io.registrar.internal.calls.Place;
+import io.registrar.spi.Election;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a master does in place of campaigning while it stays out of the election. It asks who leads,
+ * and so learns that nobody does, or that its storage must be reopened. Used by the elector's
+ * thread.
+ */
+final class Abstention {
+  private static final Logger LOG = LoggerFactory.getLogger(Abstention.class);
+  private static final Duration ASKS_EVERY = Duration.ofSeconds(1);
+  private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(5);
+
+  /** Longer than a failover with the default lease. */
+  private static final Duration WARNS_AFTER = Duration.ofSeconds(30);
+
+  private static final String NO_LEADER =
+      "it has seen no leader for over "
+          + WARNS_AFTER.toSeconds()
+          + " s; start or mend an instance that can lead";
+
+  private final ElectorState state;
+  private final StepDownSignal stepDownSignal;
+  private final DeduplicatedWarning outage = new DeduplicatedWarning(LOG);
+  private final DeduplicatedWarning vacancy = new DeduplicatedWarning(LOG);
+  private volatile Optional<Deadline> vacant = Optional.empty();
+
+  Abstention(ElectorState state, StepDownSignal stepDownSignal) {
+    this.state = state;
+    this.stepDownSignal = stepDownSignal;
+  }
+
+  /** Any thread may ask. */
+  Optional<String> warning() {
+    return vacant
+        .filter(Deadline::hasPassed)
+        .map(any -> "this master never leads, and " + NO_LEADER);
+  }
+
+  /**
+   * Asks once, and pauses.
+   *
+   * @throws StorageException as a campaign would, except for an outage
+   */
+  void sitOut() throws StorageException, InterruptedException {
+    Optional<Election> election = state.election();
+    if (election.isPresent() && stepDownSignal.interruptibly(() -> isLed(election.get()))) {
+      vacant = Optional.empty();
+      vacancy.ended("a master leads again");
+    } else if (vacant.isEmpty() && state.neverLeads()) {
+      vacant = Optional.of(Deadline.after(WARNS_AFTER));
+    }
+    warning().ifPresent(any -> vacancy.warn("this master never leads", NO_LEADER));
+    stepDownSignal.pause(ASKS_EVERY.toMillis());
+  }
+
+  private boolean isLed(Election election) throws StorageException {
+    if (election instanceof ElectionCheck check) {
+      check.requireUsable();
+    }
+    try {
+      boolean led =
+          state
+              .calls
+              .make(Place.ELECTION, ANSWERED_WITHIN, () -> election.leader(ANSWERED_WITHIN))
+              .isPresent();
+      outage.ended("the election can be reached again");
+      return led;
+    } catch (UnavailableException e) {
+      if (!stepDownSignal.isSet()) { // otherwise the step-down interrupt caused this
+        outage.warn("the election cannot be reached; trying again", String.valueOf(e.getMessage()));
+      }
+    } catch (RuntimeException e) {
+      outage.warn("the election has failed unexpectedly", e);
+    }
+    return false;
+  }
+}

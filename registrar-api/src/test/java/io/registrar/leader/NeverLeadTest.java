@@ -1,0 +1,82 @@
+package io.registrar.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.registrar.Principal;
+import io.registrar.leader.internal.ElectorView;
+import io.registrar.memory.SharedMemory;
+import io.registrar.spi.ClosedException;
+import io.registrar.spi.UnavailableException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A master that stays out of the election for good. */
+class NeverLeadTest {
+  private static final Duration SOON = Duration.ofMinutes(2);
+
+  @TempDir private Path work;
+  private final SharedMemory memory = new SharedMemory();
+  private final FaultInjectingStorage storage = new FaultInjectingStorage(memory::open);
+
+  @Test
+  void itFollowsThroughAnOutageAndAReopeningWithoutACampaign() throws Exception {
+    try (var web = web()) {
+      await().atMost(SOON).until(() -> web.health().isInOrder());
+      memory.cutOff();
+      await().atMost(SOON).until(() -> !web.health().isInOrder());
+      memory.reconnect();
+      storage.inject("leader", new ClosedException("its replica has failed"));
+      await().atMost(SOON).until(() -> storage.opened.get() == 2 && web.health().isInOrder());
+
+      try (var worker = worker()) {
+        long version = worker.awaitLead(SOON).registry().version();
+        assertThat(web.current(SOON).version()).isEqualTo(version);
+      }
+      assertThatThrownBy(() -> web.awaitLead(SOON)).hasMessageContaining("never leads");
+      assertThat(storage.calls).doesNotContain("campaign", "acquire");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void itWarnsWhileNobodyLeadsAndDoesNotLeadForARepair() {
+    try (var web = web()) {
+      assertThat(web.warnings()).isEmpty();
+      assertThatThrownBy(
+              () ->
+                  ElectorView.of(web)
+                      .repair()
+                      .run(edit -> true, Principal.MASTER, Duration.ofSeconds(3)))
+          .isInstanceOf(UnavailableException.class);
+      await().atMost(SOON).until(() -> web.warnings().toString().contains("no leader"));
+      assertThat(web.health().isInOrder()).isTrue();
+      try (var worker = worker()) {
+        await()
+            .atMost(SOON)
+            .until(() -> worker.registrar().isPresent() && web.warnings().isEmpty());
+      }
+    }
+  }
+
+  @Test
+  void aStorageWithoutAnElectionRefusesIt() {
+    try (var web = LeaderElector.on("in_memory", work, Map.of()).neverLead().start()) {
+      assertThat(web.ended()).succeedsWithin(SOON);
+      assertThat(web.health().explanation()).contains("no election", "neverLead");
+    }
+  }
+
+  private LeaderElector web() {
+    return LeaderElector.on("memory", work.resolve("web"), storage).neverLead().start();
+  }
+
+  private LeaderElector worker() {
+    return LeaderElector.on("memory", work.resolve("worker"), memory::open).start();
+  }
+}
