@@ -66,6 +66,7 @@ class JdbcTckTest extends StorageTck {
               PostgresServer own = PostgresServer.startNew("max_connections = 200");
               return new RestartableSqlServer(own, directory -> target(own, "postgres", directory));
             })
+        .withReplicas(SynchronousStandbys::new)
         .withUnsafeTargets(
             (directory, check) -> {
               try (PostgresServer unsynced = PostgresServer.startNew("fsync = off")) {

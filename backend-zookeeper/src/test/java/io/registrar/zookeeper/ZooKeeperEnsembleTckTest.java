@@ -1,6 +1,5 @@
 package io.registrar.zookeeper;
 
-import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
 import java.nio.file.Path;
@@ -26,10 +25,5 @@ class ZooKeeperEnsembleTckTest extends StorageTck {
   protected StorageTarget target(Path directory) {
     return StorageTarget.of(ZooKeeperStorageProvider.class, directory)
         .with("zk", "zk://" + cluster.getConnectString() + "/tck/" + TESTS.incrementAndGet());
-  }
-
-  @Override
-  protected Faults faults() {
-    return Faults.none().withReplicas(StallableQuorum::new);
   }
 }

@@ -1,6 +1,7 @@
 package io.registrar.zookeeper;
 
 import io.registrar.fixture.junit.KitInParts;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.fixture.zookeeper.StandaloneServer;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
@@ -41,7 +42,8 @@ class ZooKeeperTckTest extends StorageTck {
 
   @Override
   protected Faults faults() {
-    return Faults.none()
+    // Each test of replicas starts three more servers, which takes too long for the slow tests.
+    return (ThisRun.isLong() ? Faults.none().withReplicas(StallableQuorum::new) : Faults.none())
         .withConnection(
             server.address(),
             (target, proxy) ->

@@ -119,7 +119,7 @@ interface ConnectionRules extends RuleGroup {
     enumerate(
         "commits in an outage",
         SpiCall.COMMIT.to(SpiCall.COMMIT_FULL),
-        Fate.LATE_IN_AN_OUTAGE.to(Fate.PEER_STOPS_READING));
+        Fate.LATE_IN_AN_OUTAGE.to(Fate.HOST_SILENT));
   }
 
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -68,6 +68,11 @@ public final class ContractRules {
     return NUMBERS;
   }
 
+  /** How many tests the kit has. */
+  public static int testCount() {
+    return tests().size();
+  }
+
   /** The kit's tests, by name. */
   static List<Method> tests() {
     List<Method> tests = new ArrayList<>();

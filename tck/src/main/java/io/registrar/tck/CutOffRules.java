@@ -13,6 +13,7 @@ import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
 import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.tck.history.PatientOpen;
+import io.registrar.tck.network.HookFailed;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -77,6 +78,9 @@ interface CutOffRules extends RuleGroup {
     try (TcpProxy proxy = TcpProxy.to(connection.engine());
         Storage far = PatientOpen.of(connection.detour().through(target, proxy.address()));
         ElectedCandidate first = ElectedCandidate.of(far.election(), FIRST)) {
+      if (proxy.passed(Direction.TO_SERVER) == 0) {
+        throw HookFailed.idleDetour();
+      }
       // Silence, and not an error: only its own clock can tell the leader.
       proxy.hold(Direction.TO_SERVER);
       proxy.hold(Direction.TO_CLIENT);

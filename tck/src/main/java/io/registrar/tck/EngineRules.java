@@ -7,6 +7,7 @@ import io.registrar.spi.Storage;
 import io.registrar.tck.history.PatientOpen;
 import io.registrar.tck.network.Fate;
 import io.registrar.tck.network.FaultEnumeration;
+import io.registrar.tck.network.HookFailed;
 import io.registrar.tck.network.ProxiedEngine;
 import io.registrar.tck.network.SpiCall;
 import io.registrar.tck.report.TckReport;

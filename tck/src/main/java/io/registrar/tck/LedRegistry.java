@@ -14,6 +14,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.FileDamage;
+import io.registrar.tck.network.HookFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

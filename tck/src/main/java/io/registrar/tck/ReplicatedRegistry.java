@@ -10,13 +10,17 @@ import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.OutcomeRules.Outcome;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.MachineLoad;
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.history.Finding;
+import io.registrar.tck.network.HookFailed;
 import io.registrar.tck.report.TckReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +64,7 @@ final class ReplicatedRegistry implements AutoCloseable {
             .call();
     try {
       if (engine.replicas() < 1) {
-        throw new AssertionError("the engine of withReplicas has no replica");
+        throw new HookFailed("withReplicas", "started an engine that has no replica");
       }
       StorageTarget target = engine.target(underTest.directory("replicated"));
       ReplicatedRegistry registry = new ReplicatedRegistry(underTest, engine, target);
@@ -133,8 +137,13 @@ final class ReplicatedRegistry implements AutoCloseable {
   /** Ends the stall with all that the primary has. */
   void resume() throws Exception {
     engine.resume();
-    settle("after replication has resumed");
-    commit();
+    MachineLoad load = MachineLoad.watch();
+    try {
+      settle("after replication has resumed");
+      commit();
+    } catch (UnavailableException e) {
+      throw stillStalled("resume()", e, load);
+    }
   }
 
   /** Ends the stall of all replicas with the loss of what only the primary has. */
@@ -142,13 +151,36 @@ final class ReplicatedRegistry implements AutoCloseable {
     // With no client left to send the commit again, only a faulty hook can let it survive.
     closeStorages();
     engine.failOver();
-    if (settle("after a failover")) {
-      throw new AssertionError(
-          "the hook withReplicas injected nothing: a commit that was made while all replicas were"
-              + " stalled has survived the failover. Its stall() must keep writes from the replica,"
-              + " and its failOver() must lose them");
+    MachineLoad load = MachineLoad.watch();
+    try {
+      if (settle("after a failover")) {
+        throw new HookFailed(
+            "withReplicas",
+            "injected nothing: a commit that was made while all replicas were stalled has"
+                + " survived the failover. Its stall() must keep writes from the replica, and its"
+                + " failOver() must lose them");
+      }
+      commit();
+    } catch (UnavailableException e) {
+      throw stillStalled("failOver()", e, load);
     }
-    commit();
+  }
+
+  /** A newly opened storage worked before the stall, so it is the engine that has changed. */
+  private static HookFailed stillStalled(String method, UnavailableException e, MachineLoad load) {
+    Optional<String> excuse = load.excuse(e);
+    if (excuse.isPresent()) {
+      throw new MachineTooBusy(excuse.get() + ", which may explain " + e + "; repeat the test");
+    }
+    HookFailed failed =
+        new HookFailed(
+            "withReplicas",
+            "left an engine to which a newly opened storage cannot commit. Its "
+                + method
+                + " must end every stall, and the target must lead to the primary: "
+                + e);
+    failed.initCause(e);
+    return failed;
   }
 
   /** Fails unless the attempted commit ended as it was told; returns whether it took effect. */

@@ -3,6 +3,7 @@ package io.registrar.tck;
 import io.registrar.tck.fault.FaultNotAvailable;
 import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.fault.internal.MachineTooBusy;
+import io.registrar.tck.network.HookFailed;
 import io.registrar.tck.report.Verdict;
 import java.lang.reflect.Method;
 import java.nio.file.Files;

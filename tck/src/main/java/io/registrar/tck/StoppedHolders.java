@@ -7,6 +7,7 @@ import io.registrar.spi.support.Deadline;
 import io.registrar.tck.fault.internal.CallTime;
 import io.registrar.tck.fault.internal.CallWatch;
 import io.registrar.tck.fault.internal.HangEvidence;
+import io.registrar.tck.fault.internal.Judged;
 import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.fault.internal.TooLate;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class StoppedHolders {
   /** A stop need not hit the holder within its transaction, so a proof may take many. */
   private static final int MOST = 20;
+
+  private static final String TAKEOVER = "a takeover from a stopped holder";
 
   /** Ends the search before the timeout of the test does. */
   private final Deadline search = Deadline.after(Duration.ofMinutes(7));
@@ -61,12 +64,15 @@ final class StoppedHolders {
       try {
         later = acquire.make();
       } catch (UnavailableException e) {
-        if (!hasTime() || (refusal == null && load.starvation().isEmpty())) {
-          throw e;
+        if (refusal == null && load.starvation().isEmpty()) {
+          throw judged(late(load.timeOf(TAKEOVER, limit), e));
+        } else if (!hasTime()) {
+          blocked = late(load.timeOf(TAKEOVER, limit), e);
+          mustNotHaveBlocked();
         }
         refusal = e;
       }
-      time = load.timeOf("a takeover from a stopped holder", limit);
+      time = load.timeOf(TAKEOVER, limit);
     } while (later == null && !time.isOverTwiceItsLimit());
     if (later != null && !time.isOverTwiceItsLimit()) {
       if (refusal != null) {
@@ -77,7 +83,7 @@ final class StoppedHolders {
     AssertionError late = late(time, refusal);
     blocked = late;
     if (refusal == null && load.starvation().isEmpty()) {
-      throw late;
+      throw judged(late);
     }
     holder.resume();
     Optional<String> proof = evidence.add(time, timeWithoutFault());
@@ -113,6 +119,10 @@ final class StoppedHolders {
     CallWatch call = watch.get();
     acquire.make();
     return call.timeOf("a takeover", limit).took();
+  }
+
+  private static Judged judged(AssertionError late) {
+    return new Judged(String.valueOf(late.getMessage()), late);
   }
 
   private static AssertionError late(CallTime time, @Nullable UnavailableException refusal) {

@@ -1,6 +1,7 @@
 package io.registrar.tck;
 
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.network.HookFailed;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

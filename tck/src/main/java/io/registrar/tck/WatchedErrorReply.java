@@ -2,6 +2,7 @@ package io.registrar.tck;
 
 import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.fault.internal.MachineTooBusy;
+import io.registrar.tck.network.HookFailed;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;

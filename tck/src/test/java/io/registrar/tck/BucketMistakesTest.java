@@ -62,6 +62,8 @@ class BucketMistakesTest {
     "CLOSE_UNDOES, " + OPENS + ", 6.2, has an unknown outcome",
     "CLOSE_REPLAYS, " + OPENS + ", 5.3, is still on its way",
     "SKIPS_WHAT_IS_GONE, " + READS + ", 4.2, 'key \\S+ is missing.*: Read'",
+    "SKIPS_WHAT_FAILED, " + CUTS + ", 2.1|2.2|4.1|4.2|9.1, fill",
+    "SKIPS_KNOWN_VALUES, " + CUTS + ", 2.1|2.2|4.1|4.2|9.1, recurring",
     "WAITS_AGAIN_FROM_NOW, " + FEEDS + ", 9.1, the feed has caught up"
   })
   void aMistakeIsPutDownToItsRule(WireMistake made, String test, String rule, String words) {
@@ -87,6 +89,16 @@ class BucketMistakesTest {
   @Test
   void aCallThatHangsFailsOnAnyMachine() {
     mustBreak(run(Bucket.class, WireMistake.HANGS, READS), "5.4", "has not ended");
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @CsvSource({OPENS, "rule_3_4_anAcquireIsSafeAtEveryExchange"})
+  void connectingToASilentHostNeedsATimeout(String test) {
+    mustBreak(
+        run(Bucket.class, WireMistake.CONNECTS_WITHOUT_A_TIMEOUT, test),
+        "5.4",
+        "attempts to connect get no answer");
   }
 
   private static void mustBreak(List<Throwable> failures, String rule, String words) {

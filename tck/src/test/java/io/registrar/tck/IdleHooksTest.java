@@ -68,6 +68,18 @@ class IdleHooksTest {
   }
 
   @Test
+  void aDetourThatBypassesTheProxyFails() throws IOException {
+    Faults idle = Faults.none().withConnection(server.address(), (target, proxy) -> target);
+    for (String test :
+        List.of(
+            COMMITS,
+            "rule_6_2_openingAndClosingAreHarmlessAtEveryExchange",
+            "rule_9_1_aFeedGoesOnAfterACutConnection")) {
+      mustBlame("withConnection", run(idle, test));
+    }
+  }
+
+  @Test
   void aRestartThatDoesNothingFails() throws IOException {
     Faults idle = connection().withRestart(() -> new OwnServer(new WireServer(), false));
     mustBlame("withRestart", run(idle, RESTARTS));

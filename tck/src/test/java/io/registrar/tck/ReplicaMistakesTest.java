@@ -29,7 +29,8 @@ class ReplicaMistakesTest {
   enum Hook {
     WORKS,
     STALLS_NOTHING,
-    ONLY_RESUMES
+    ONLY_RESUMES,
+    ENDS_NO_STALL
   }
 
   @Tag("slow")
@@ -79,7 +80,15 @@ class ReplicaMistakesTest {
   void aHookThatInjectsNothingIsNamed(Hook idle, String test) {
     List<Throwable> failures = run(ReplicaMistake.NONE, idle, test);
     assertThat(failures).hasSize(1);
-    assertThat(failures.get(0)).hasMessageContaining("the hook withReplicas injected nothing");
+    assertThat(failures.get(0)).hasMessageStartingWith("the hook of Faults.withReplicas");
+  }
+
+  /** A long test, because the kit gives the engine a minute to recover. */
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(strings = {WAIT, FAILOVER})
+  void aHookThatEndsNoStallIsNamed(String test) {
+    aHookThatInjectsNothingIsNamed(Hook.ENDS_NO_STALL, test);
   }
 
   private static List<Throwable> run(ReplicaMistake made, Hook offered, String test) {
@@ -126,14 +135,16 @@ class ReplicaMistakesTest {
 
     @Override
     public void resume() {
-      own.resume();
+      if (hook != Hook.ENDS_NO_STALL) {
+        own.resume();
+      }
     }
 
     @Override
     public void failOver() throws IOException, StorageException {
       if (hook == Hook.ONLY_RESUMES) {
         own.resume();
-      } else {
+      } else if (hook != Hook.ENDS_NO_STALL) {
         own.failOver(served);
       }
     }

@@ -15,6 +15,7 @@ import io.registrar.tck.history.Finding;
 import io.registrar.tck.plain.PlainStorageProvider;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,7 +85,10 @@ class StoppedHoldersTest {
   void onACalmMachineTheFirstRefusalFails() {
     starved = false;
 
-    assertThatThrownBy(() -> takeOver(1)).isInstanceOf(UnavailableException.class);
+    assertThatThrownBy(() -> takeOver(1))
+        .hasMessageContaining("locked")
+        .matches(failure -> Finding.in(failure).orElseThrow().rules().equals(List.of("3.4")))
+        .matches(failure -> !TooLate.explains(failure));
   }
 
   private Optional<StorageSession> takeOver(int refused) throws Exception {

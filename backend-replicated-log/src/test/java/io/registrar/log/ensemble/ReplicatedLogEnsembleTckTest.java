@@ -1,6 +1,8 @@
 package io.registrar.log.ensemble;
 
 import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.registry.StallableEnsemble;
+import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
 import java.io.IOException;
@@ -28,5 +30,10 @@ class ReplicatedLogEnsembleTckTest extends StorageTck {
   protected StorageTarget target(Path directory) {
     return StorageTarget.of(BorrowedMemberProvider.class, directory)
         .with(BorrowedMemberProvider.POOL.name(), MemberAddress.write(pool.address()));
+  }
+
+  @Override
+  protected Faults faults() {
+    return Faults.none().withReplicas(StallableEnsemble::new);
   }
 }

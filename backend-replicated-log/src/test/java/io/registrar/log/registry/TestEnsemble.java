@@ -48,19 +48,7 @@ final class TestEnsemble implements AutoCloseable {
       LogStorage running = open.get(other);
       told.put(other, running == null ? ANY : address(running));
     }
-    LogStorage storage =
-        ReplicatedLogStorageProvider.open(
-            new LogOptions(
-                directory(self),
-                root.resolve("m" + self + ".ensemble"),
-                id,
-                Optional.of(ANY),
-                told,
-                new Security.LoopbackOnly(),
-                pace,
-                LogOptions.Beginning.ALLOWED),
-            OptionSpelling.FLAGS,
-            CALL);
+    LogStorage storage = open(root, pace, self, ANY, told);
     for (LogStorage other : open.values()) {
       other.log().peers().addresses().put(id, address(storage));
     }
@@ -68,7 +56,32 @@ final class TestEnsemble implements AutoCloseable {
     return storage;
   }
 
+  static LogStorage open(
+      Path root,
+      Pace pace,
+      int self,
+      InetSocketAddress listen,
+      Map<MemberId, InetSocketAddress> told)
+      throws StorageException {
+    return ReplicatedLogStorageProvider.open(
+        new LogOptions(
+            directory(root, self),
+            root.resolve("m" + self + ".ensemble"),
+            new MemberId(self),
+            Optional.of(listen),
+            told,
+            new Security.LoopbackOnly(),
+            pace,
+            LogOptions.Beginning.ALLOWED),
+        OptionSpelling.FLAGS,
+        CALL);
+  }
+
   Path directory(int member) {
+    return directory(root, member);
+  }
+
+  private static Path directory(Path root, int member) {
     return root.resolve("m" + member).resolve("registry.log");
   }
 

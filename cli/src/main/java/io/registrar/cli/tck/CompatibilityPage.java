@@ -47,6 +47,7 @@ final class CompatibilityPage {
     if (!without.isEmpty()) {
       page.line(WITHOUT + String.join(", ", without) + ".").line("");
     }
+    page.verdicts();
     page.declared();
     page.rules();
     page.speeds();
@@ -54,15 +55,20 @@ final class CompatibilityPage {
     return page.text.toString();
   }
 
-  private void declared() {
-    line("## Capabilities and limits").line("");
-    line("| storage | description |").line("|---|---|");
+  private void verdicts() {
+    line("## Verdicts").line("");
+    line("| storage | description | verdict |").line("|---|---|---|");
     for (TckReport report : reports) {
-      line("| " + report.storage() + " | " + fact("description").apply(report) + " |");
+      String description = fact("description").apply(report);
+      line("| " + report.storage() + " | " + description + " | " + report.headline() + " |");
     }
     line("");
+  }
+
+  private void declared() {
+    line("## Capabilities and limits").line("");
     head("property");
-    row("report", TckReport::headline);
+
     row("contract version", fact("contract version"));
     for (Capability capability : Capability.values()) {
       row("`" + capability + "`", report -> declares(report, capability));
@@ -111,6 +117,7 @@ final class CompatibilityPage {
   private void runs() {
     line("## Test runs").line("");
     head("run");
+    row("tests in the kit", report -> Integer.toString(report.results().size()));
     List<String> names = new ArrayList<>(List.of("at", "java", "system", "processors"));
     names.addAll(List.of("time factor", "history calls", "history seed"));
     for (String name : names) {

@@ -71,9 +71,16 @@ class CompatibilityPageTest {
 
   @Test
   void noStorageOfTheDocumentationBreaksARule() throws Exception {
-    assertThat(cells(lineThatBegins("| report |")).stream().skip(1))
-        .isNotEmpty()
-        .allMatch(headline -> headline.contains("Keeps the contract"));
+    for (String storage : cells(lineThatBegins("| rule |")).stream().skip(1).toList()) {
+      assertThat(lineThatBegins("| " + storage + " |")).contains("Keeps the contract");
+    }
+  }
+
+  @Test
+  void everyStorageOfTheDocumentationHasMetEveryTestOfTheKit() throws Exception {
+    assertThat(cells(lineThatBegins("| tests in the kit |")).stream().skip(1))
+        .as(STALE)
+        .containsOnly(Integer.toString(ContractRules.testCount()));
   }
 
   private static String lineThatBegins(String beginning) throws Exception {

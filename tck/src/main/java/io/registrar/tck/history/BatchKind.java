@@ -26,12 +26,16 @@ public enum BatchKind {
   /** More than one of these keys counts for in a batch. */
   private static final int KEY_BYTES = 100;
 
-  /** Like a {@link NumberedBatch}, it names itself in the header and leaves a marker. */
-  Batch batch(int op, long base, Limits limits) {
-    Random random = new Random(op * 0x9E3779B97F4A7C15L);
+  /**
+   * Like a {@link NumberedBatch}, it names itself in the header and leaves a marker.
+   *
+   * @param seed determines all other changes
+   */
+  Batch batch(int op, int seed, long base, Limits limits) {
+    Random random = new Random(seed * 0x9E3779B97F4A7C15L);
     Batch.Builder batch = Batch.of(Header.of(NumberedBatch.text(op)));
-    batch.put(new RecordKey("data", "k" + op % 3), bytes(random, 20));
-    batch.delete(new RecordKey("data", "k" + (op + 1) % 3));
+    batch.put(new RecordKey("data", "k" + seed % 3), bytes(random, 20));
+    batch.delete(new RecordKey("data", "k" + (seed + 1) % 3));
     if (this == LARGE_VALUES) {
       int third = (int) Math.min(LARGEST_BATCH, limits.maxBatchBytes() - 4_096) / 3;
       for (int i = 0; i < 3; i++) {
@@ -50,6 +54,12 @@ public enum BatchKind {
       }
     } else {
       batch.put(fill(random.nextInt(KEYS)), bytes(random, 20));
+      RecordKey recurring = new RecordKey("data", "recurring");
+      if (seed % 3 == 0) {
+        batch.delete(recurring);
+      } else {
+        batch.put(recurring, NumberedBatch.text(seed / 6 % 2));
+      }
     }
     return batch.put(NumberedBatch.marker(op), NumberedBatch.text(base)).build();
   }

@@ -29,6 +29,9 @@ final class NumberedBatch {
     for (int key : keys) {
       if (random.nextInt(4) == 0) {
         batch.delete(new RecordKey(DATA, "k" + key));
+      } else if (random.nextInt(4) == 0) {
+        // A backend may wrongly skip a value that it has seen under this key.
+        batch.put(new RecordKey(DATA, "k" + key), text(random.nextInt(2)));
       } else {
         byte[] value = new byte[random.nextInt(random.nextInt(20) == 0 ? 20_000 : 200)];
         random.nextBytes(value);

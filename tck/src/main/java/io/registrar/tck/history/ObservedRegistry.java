@@ -5,7 +5,6 @@ import io.registrar.spi.ClosedException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.HeadLookup;
-import io.registrar.spi.Limits;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -27,6 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -209,9 +209,9 @@ public final class ObservedRegistry {
   }
 
   /** Numbers a batch. The model keeps arrays of its own, which no storage has seen. */
-  int number(BatchKind kind, long base, Limits limits) {
+  int number(IntFunction<Batch> batch) {
     int op = operations.incrementAndGet();
-    batches.put(op, kind.batch(op, base, limits));
+    batches.put(op, batch.apply(op));
     return op;
   }
 

@@ -11,6 +11,8 @@ import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.internal.MachineLoad;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,9 @@ public final class ObservedSession {
   private long known;
   private boolean closed;
   private @Nullable StorageException end;
+  private volatile @Nullable FailedBatch failedBatch;
+
+  private record FailedBatch(BatchKind kind, int seed) {}
 
   ObservedSession(
       ObservedRegistry registry,
@@ -40,13 +45,32 @@ public final class ObservedSession {
   }
 
   /** Commits a new batch; the answer is its version, if it was acknowledged. */
-  public synchronized Optional<Long> commit(BatchKind kind, Duration timeout) {
+  public Optional<Long> commit(BatchKind kind, Duration timeout) {
+    return send(kind, op -> op, timeout);
+  }
+
+  /** Whether a commit has failed whose changes have not been committed since. */
+  public boolean hasAFailedBatch() {
+    return failedBatch != null;
+  }
+
+  /** Sends the changes of a session's first failed commit again, as a caller who retries does. */
+  public void retryFailedBatchOf(ObservedSession earlier, Duration timeout) {
+    FailedBatch failed = earlier.failedBatch;
+    if (failed != null && send(failed.kind(), op -> failed.seed(), timeout).isPresent()) {
+      earlier.failedBatch = null;
+    }
+  }
+
+  private synchronized Optional<Long> send(
+      BatchKind kind, IntUnaryOperator seed, Duration timeout) {
     if (closed) {
       return Optional.empty();
     }
     long base = known;
-    int op = registry.number(kind, base, storage.limits());
-    Batch batch = kind.batch(op, base, storage.limits());
+    IntFunction<Batch> numbered = n -> kind.batch(n, seed.applyAsInt(n), base, storage.limits());
+    int op = registry.number(numbered);
+    Batch batch = numbered.apply(op);
     long invoked = System.nanoTime();
     Call.Outcome outcome = Call.Outcome.COMMITTED;
     long version = 0;
@@ -59,6 +83,9 @@ public final class ObservedSession {
       known = version;
     } catch (StorageException e) {
       registry.threw(op, e);
+      if (failedBatch == null) {
+        failedBatch = new FailedBatch(kind, seed.applyAsInt(op));
+      }
       outcome = failed("commit", e);
     }
     registry.add(

@@ -1,6 +1,7 @@
 package io.registrar.tck.network;
 
 import io.registrar.spi.DamagedException;
+import io.registrar.tck.fault.internal.Judged;
 import io.registrar.tck.history.Finding;
 import java.util.List;
 
@@ -31,6 +32,12 @@ record Combination(
         Interference.NOTHING);
   }
 
+  /** A call that has to connect to a host that does not answer. */
+  static Combination silentHost(SpiCall call) {
+    return new Combination(
+        call, StartState.USUAL, Exchange.CONNECT, Fate.HOST_SILENT, Interference.NOTHING);
+  }
+
   boolean restartsTheEngine() {
     return state == StartState.RESTARTED || interference == Interference.ENGINE_RESTARTS;
   }
@@ -46,6 +53,7 @@ record Combination(
     boolean possible =
         !(call.isOfAnElection() && interference.commits())
             && (fault != Fate.PEER_STOPS_READING || equals(unreadRequest()))
+            && (fault != Fate.HOST_SILENT || equals(silentHost(call)))
             && !(call == SpiCall.OPEN && interference == Interference.CLOSED)
             && !(state == StartState.NEVER_OPENED && interference == Interference.HOLDER_COMMITS)
             && (!exchange.equals(Exchange.BETWEEN) || fault == Fate.REPLY_LOST_IN_AN_OUTAGE);
@@ -55,7 +63,7 @@ record Combination(
   /** Names the combination, and what it broke. */
   AssertionError failed(Throwable why, long seed) {
     Throwable cause = blamed(why);
-    return new AssertionError(
+    return new Judged(
         String.join(
             "\n    ",
             "a network fault (registrar.tck.seed=" + seed + ")",

@@ -24,6 +24,9 @@ record Exchange(int number, int of, int later) {
   /** Once the call has sent 64 KiB, whichever exchange that is in. */
   static final Exchange MID_REQUEST = new Exchange(-2, 0, 0);
 
+  /** Before the first exchange, while the client connects. */
+  static final Exchange CONNECT = new Exchange(-3, 0, 0);
+
   /** How many exchanges follow this one. */
   int fromTheEnd() {
     return of - number;
@@ -42,6 +45,8 @@ record Exchange(int number, int of, int later) {
   public String toString() {
     if (equals(MID_REQUEST)) {
       return "the one that is under way after 64 KiB";
+    } else if (equals(CONNECT)) {
+      return "none; the client connects";
     } else if (equals(BETWEEN)) {
       return "none; the connections are idle";
     }

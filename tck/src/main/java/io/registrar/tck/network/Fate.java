@@ -83,7 +83,12 @@ public enum Fate {
       Direction.TO_SERVER,
       Effect.WAITS,
       Aftermath.SILENCE,
-      "all goes silent, and the rest of the request is not read");
+      "all goes silent, and the rest of the request is not read"),
+  HOST_SILENT(
+      Direction.TO_SERVER,
+      Effect.LOST,
+      Aftermath.OUTAGE,
+      "all connections are cut, and attempts to connect get no answer");
 
   /** What happens to the bytes that the fault hits. */
   enum Effect {

@@ -69,6 +69,9 @@ public final class FaultEnumeration {
   public String run(Set<SpiCall> calls, Set<Fate> faults) throws Exception {
     try {
       List<Combination> product = product(calls, faults);
+      if (trials.bypassedTheProxy()) {
+        throw HookFailed.idleDetour();
+      }
       counts.expect(product);
       Optional<Deadline> end = time.map(Deadline::after);
       TrialPlan plan = new TrialPlan(product, new Random(seed));
@@ -80,8 +83,7 @@ public final class FaultEnumeration {
         reachMinimum(plan);
       }
       if (plan.doneCount() == 0 && !calls.stream().allMatch(SpiCall::mayBeLocal)) {
-        throw new AssertionError(
-            "no call went through the proxy; the detour of withConnection must lead to its address");
+        throw HookFailed.idleDetour();
       }
       return String.format(
           Locale.ROOT,

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,8 +20,11 @@ final class FaultProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final Set<FaultyLink> links = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Boolean> healed = new CompletableFuture<>();
+  private final FullBacklog backlog = new FullBacklog();
+  private final CompletableFuture<Boolean> stoppedAccepting = new CompletableFuture<>();
   private volatile Fate.Aftermath trouble = Fate.Aftermath.NONE;
   private volatile boolean errorSent;
+  private volatile boolean used;
 
   FaultProxy(InetSocketAddress engine, FaultInjector injector, Optional<Faults.ErrorReply> errors)
       throws IOException {
@@ -32,7 +36,7 @@ final class FaultProxy implements AutoCloseable {
       // The kernel would let this buffer grow until it holds a whole batch.
       listener.setReceiveBufferSize(2 * FaultInjector.STREAM_BYTES);
     }
-    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
+    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), FullBacklog.SIZE);
     Daemons.start("proxy-" + listener.getLocalPort(), this::accept);
   }
 
@@ -53,6 +57,19 @@ final class FaultProxy implements AutoCloseable {
     trouble = Fate.Aftermath.OUTAGE;
     cutAll();
     injector.injectNow();
+  }
+
+  /** Begins an outage in which attempts to connect get no answer. */
+  void silenceTheHost() throws IOException {
+    backlog.add(1, address()); // makes the accepting thread stop
+    stoppedAccepting.join();
+    backlog.add(FullBacklog.SIZE + 1, address());
+    injectBetweenExchanges();
+  }
+
+  /** Whether a client has connected. */
+  boolean wasUsed() {
+    return used;
   }
 
   void cutAll() {
@@ -102,6 +119,7 @@ final class FaultProxy implements AutoCloseable {
     listener.close();
     cutAll();
     releaseAll();
+    backlog.close();
   }
 
   private boolean isOut() {
@@ -111,7 +129,14 @@ final class FaultProxy implements AutoCloseable {
   private void accept() {
     while (!listener.isClosed()) {
       try {
-        FaultyLink link = new FaultyLink(this, listener.accept());
+        Socket client = listener.accept();
+        if (backlog.discard(client)) {
+          stoppedAccepting.complete(true);
+          healed.join();
+          continue;
+        }
+        used = true;
+        FaultyLink link = new FaultyLink(this, client);
         links.add(link);
         if (isOut() || listener.isClosed()) {
           link.cut();

@@ -165,7 +165,10 @@ final class FaultTrial {
   /** Returns when the call stands at its fault, or has ended. */
   private Part beginTheCall() throws Exception {
     boolean cut = combination.state() == StartState.CONNECTIONS_CUT;
-    if (cut) {
+    boolean silent = combination.fault() == Fate.HOST_SILENT;
+    if (silent) {
+      proxy.silenceTheHost();
+    } else if (cut) {
       proxy.cutAll();
     }
     injector.arm();
@@ -174,7 +177,7 @@ final class FaultTrial {
             () -> {
               script.call();
               // The first may only have found out that its connection is gone.
-              if (cut && injector.count() == 0) {
+              if ((cut || silent) && injector.count() == 0) {
                 script.call();
               }
             });

@@ -247,7 +247,13 @@ final class RecordScript implements TrialScript {
     if (follower != null && combination.state() == StartState.WAITING) {
       mustWakeUp(follower);
     }
-    writers.tryAll(combination.exchange().number());
+    ObservedSession caller = own;
+    boolean retries = call.isACommit() && call != SpiCall.COMMIT_FULL && !registry.isClosed(far);
+    if (caller != null && retries && caller.hasAFailedBatch()) {
+      writers.tryAllAndRetry(combination.exchange().number(), caller, call.size());
+    } else {
+      writers.tryAll(combination.exchange().number());
+    }
     if (call == SpiCall.OPEN) {
       // What a disturbed open has left half made may still be good enough to read.
       writers.lead(far, Floor.NONE).commit(BatchKind.SMALL, LONG_TIMEOUT);

@@ -19,6 +19,10 @@ record Survey(Trials trials, Set<StartState> states, Set<Fate> faults, long seed
 
   private static final int ATTEMPTS = 3;
 
+  /** The calls that are tried against a silent host. */
+  private static final Set<SpiCall> CONNECTING =
+      Set.of(SpiCall.OPEN, SpiCall.ACQUIRE, SpiCall.COMMIT);
+
   /** The states in which this call is counted; each other one takes the count of one of these. */
   List<StartState> counted(SpiCall call) {
     return states.stream()
@@ -39,6 +43,11 @@ record Survey(Trials trials, Set<StartState> states, Set<Fate> faults, long seed
     List<Integer> numbers = Exchange.sample(count, most, random);
 
     List<Combination> all = new ArrayList<>();
+    if (state == StartState.USUAL
+        && faults.contains(Fate.HOST_SILENT)
+        && CONNECTING.contains(call)) {
+      all.add(Combination.silentHost(call));
+    }
     for (StartState each : states) {
       if (!each.fits(call) || countedAs(call, each) != state) {
         continue;

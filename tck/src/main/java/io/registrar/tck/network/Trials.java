@@ -9,6 +9,7 @@ import io.registrar.tck.network.FaultTrial.Result;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,6 +27,7 @@ final class Trials {
   private final AtomicInteger registries = new AtomicInteger();
   private final AtomicReference<@Nullable AssertionError> failure = new AtomicReference<>();
   private final Map<BatchKind, DoubtSearch> searches = new ConcurrentHashMap<>();
+  private final Set<Boolean> proxyUsed = ConcurrentHashMap.newKeySet();
   private final LateTrials late = new LateTrials(this::timeWithoutFault);
 
   Trials(ProxiedEngine engine, long seed, ExecutorService threads) {
@@ -50,6 +52,11 @@ final class Trials {
     return passed.result() != Result.UNPREPARED || load.starvation().isEmpty()
         ? passed
         : new Passed(Result.STARVED, passed.exchanges(), "its start state did not come about");
+  }
+
+  /** Whether trials have passed, and none of them connected to its proxy. */
+  boolean bypassedTheProxy() {
+    return proxyUsed.equals(Set.of(false));
   }
 
   boolean haveFailed() {
@@ -94,6 +101,7 @@ final class Trials {
     try (Stage stage = new Stage(engine, registryFor(it), it, decisive)) {
       Passed passed = new FaultTrial(it, stage, threads, restart).play();
       afterwards.accept(stage);
+      proxyUsed.add(stage.proxy.wasUsed());
       if (passed.result() == Result.INJECTED) {
         late.passed(it);
       }

@@ -10,6 +10,7 @@ import io.registrar.tck.history.ObservedRegistry;
 import io.registrar.tck.history.ObservedSession;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,22 @@ final class Writers {
           "6.2", "closing a session took the registry from version " + before + " to " + after);
     }
     sessions.stream().filter(it -> !ended.contains(it)).forEach(it -> tryOnce(it, turn));
+  }
+
+  /** As {@link #tryAll}, and sends a far session's failed batch again, in a new one if need be. */
+  void tryAllAndRetry(int turn, ObservedSession caller, BatchKind size) {
+    // A large batch is retried later, or it would hide parts of its first try in the next commit.
+    if (size == BatchKind.SMALL && !caller.hasEnded()) {
+      caller.retryFailedBatchOf(caller, SHORT_TIMEOUT);
+    }
+    tryAll(turn);
+    if (caller.hasAFailedBatch()) {
+      Optional<ObservedSession> live =
+          caller.hasEnded()
+              ? stage.registry.acquire(stage.far(), Floor.NONE, SHORT_TIMEOUT)
+              : Optional.of(caller);
+      live.ifPresent(session -> session.retryFailedBatchOf(caller, SHORT_TIMEOUT));
+    }
   }
 
   private static void tryOnce(ObservedSession session, int turn) {

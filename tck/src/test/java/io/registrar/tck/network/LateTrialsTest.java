@@ -88,4 +88,11 @@ class LateTrialsTest {
     assertThat(trials.provenHang(it, LATE)).isEmpty();
     assertThat(trials.provenHang(it, LATE)).isEmpty();
   }
+
+  @Test
+  void loadDoesNotExcuseATrialThatWasJudgedOnACalmMachine() {
+    TooLate late = new TooLate("a commit took too long");
+    assertThat(TooLate.explains(late)).isTrue();
+    assertThat(TooLate.explains(Combination.unreadRequest().failed(late, 1))).isFalse();
+  }
 }

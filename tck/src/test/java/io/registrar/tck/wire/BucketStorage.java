@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A {@link WireStorage} with the habits of an object store: {@code open} creates the registry, and
@@ -31,6 +32,7 @@ final class BucketStorage extends ForwardingStorage {
 
   private final WireClient client;
   private final WireMistake mistake;
+  private final Set<String> sent = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
   BucketStorage(WireClient client, WireMistake mistake) {
@@ -48,9 +50,11 @@ final class BucketStorage extends ForwardingStorage {
   public StorageSession acquire(String owner, Floor floor, Duration timeout)
       throws StorageException {
     StorageSession session = super.acquire(owner, floor, timeout);
-    return mistake == WireMistake.CLOSE_UNDOES || mistake == WireMistake.CLOSE_REPLAYS
-        ? new TidyingSession(session, client, mistake)
-        : session;
+    return switch (mistake) {
+      case CLOSE_UNDOES, CLOSE_REPLAYS -> new TidyingSession(session, client, mistake);
+      case SKIPS_WHAT_FAILED, SKIPS_KNOWN_VALUES -> new SkippingSession(session, sent, mistake);
+      default -> session;
+    };
   }
 
   @Override

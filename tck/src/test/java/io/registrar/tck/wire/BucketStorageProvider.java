@@ -49,6 +49,7 @@ public final class BucketStorageProvider implements StorageProvider {
     WireMistake mistake = settings.get(MISTAKE);
     WireClient client =
         client(settings.get(PORT), settings.workDirectory(), settings.registry().text());
+    client.connectsForEver = mistake == WireMistake.CONNECTS_WITHOUT_A_TIMEOUT;
     Deadline end = Deadline.after(timeout);
     try {
       String epoch = client.get(WireMessage.LATEST, end, WireLayout.EPOCH).value(WireLayout.EPOCH);

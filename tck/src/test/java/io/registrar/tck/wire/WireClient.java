@@ -23,6 +23,7 @@ final class WireClient {
   private final String space;
   private final Queue<Socket> idle = new ConcurrentLinkedQueue<>();
   private volatile boolean closed;
+  volatile boolean connectsForEver;
 
   WireClient(InetSocketAddress server, String space) {
     this.server = server;
@@ -78,7 +79,7 @@ final class WireClient {
     Socket socket = Objects.requireNonNullElseGet(idle.poll(), Socket::new);
     try {
       if (!socket.isConnected()) {
-        socket.connect(server, end.timeoutMillis());
+        socket.connect(server, connectsForEver ? 0 : end.timeoutMillis());
         socket.setTcpNoDelay(true);
       }
       socket.setSoTimeout(end.timeoutMillis());

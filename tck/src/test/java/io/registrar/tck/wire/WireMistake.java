@@ -13,6 +13,12 @@ public enum WireMistake {
   CLOSE_UNDOES,
   /** Closing a session sends its commit of unknown outcome again, whoever leads by then. */
   CLOSE_REPLAYS,
+  /** Leaves out the values that it has sent in a commit which then failed. */
+  SKIPS_WHAT_FAILED,
+  /** Leaves out a value that it has once committed under the same key. */
+  SKIPS_KNOWN_VALUES,
+  /** Waits for a silent host as long as the operating system does. */
+  CONNECTS_WITHOUT_A_TIMEOUT,
   /** A read that has lost its connection never returns. */
   HANGS
 }

@@ -55,6 +55,7 @@ public final class TooLate extends AssertionError {
   /** Whether a lack of time can have caused this failure; it cannot cause a wrong answer. */
   public static boolean explains(Throwable failure) {
     return causes(failure)
+        .takeWhile(cause -> !(cause instanceof Judged))
         .anyMatch(
             cause ->
                 cause instanceof TooLate
