@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
  * @param fetchSize the most records that are fetched at a time
  * @param connectTimeout how long one login may take
  * @param lease how long an elected master leads after its last renewal
+ * @param polls how often a standby polls
  * @param acceptedSystem another server that the registry was moved to on purpose
  * @param spelling how messages name an option
  */
@@ -31,6 +32,7 @@ record JdbcSettings(
     int fetchSize,
     Duration connectTimeout,
     Duration lease,
+    PollIntervals polls,
     Optional<Long> acceptedSystem,
     OptionSpelling spelling) {
 
@@ -51,6 +53,7 @@ record JdbcSettings(
         settings.get(JdbcStorageProvider.FETCH_SIZE),
         settings.get(JdbcStorageProvider.CONNECT_TIMEOUT),
         settings.get(JdbcStorageProvider.LEASE),
+        PollIntervals.of(settings),
         settings.find(JdbcStorageProvider.ACCEPT_SYSTEM),
         settings.spelling());
   }

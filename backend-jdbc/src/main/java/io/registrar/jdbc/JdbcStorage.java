@@ -111,6 +111,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
       JdbcFencing jdbcFencing = new JdbcFencing(database, highWater.mark(), owner, floor);
       JdbcFencing.Taken taken = jdbcFencing.take(deadline);
       highWater.raise(taken.head());
+      share(taken.head());
       try {
         SessionSnapshot snapshot = atFence(taken.head(), deadline);
         return track(new JdbcSession(this, taken, snapshot, floor.version()));
@@ -157,14 +158,20 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
     Deadline deadline = Deadline.after(timeout);
     HighWaterMark.Mark least = highWater.mark();
     try (BoundedConnection connection = database.borrow(deadline)) {
-      HeadRow head = least.require(connection.query(deadline, database::head));
-      return new Head(head.version(), head.epoch(), head.header());
+      return share(least.require(connection.query(deadline, database::head)));
     } catch (SQLException e) {
       throw failed("read", deadline, e);
     } catch (DamagedException e) {
       recordFailure(e);
       throw e;
     }
+  }
+
+  /** Tells the feeds, because a current read or a takeover waits until they reach this head. */
+  private Head share(HeadRow row) {
+    Head head = new Head(row.version(), row.epoch(), row.header());
+    resources.forEach(resource -> resource.onHead(head));
+    return head;
   }
 
   private JdbcSnapshot snapshot(Deadline deadline) throws SQLException, StorageException {
@@ -325,5 +332,8 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
   /** A resource that is closed with its storage. */
   interface Resource {
     void close();
+
+    /** Is told the head that another call has read. Must not block. */
+    default void onHead(Head head) {}
   }
 }

@@ -61,6 +61,12 @@ public final class JdbcStorageProvider implements StorageProvider {
               JdbcStorageProvider::readLease)
           .orElse("10secs");
 
+  static final StorageOption<Duration> POLL_INTERVAL =
+      StorageOption.of(
+          "jdbc_poll_interval",
+          "DURATION",
+          "How often a standby polls, from 200ms to 2secs; by default, 17 times a second in all.",
+          PollIntervals::parse);
   static final StorageOption<Long> ACCEPT_SYSTEM =
       StorageOption.of(
           "jdbc_accept_system",
@@ -168,7 +174,15 @@ public final class JdbcStorageProvider implements StorageProvider {
   @Override
   public List<StorageOption<?>> options() {
     return List.of(
-        url, USER, PASSWORD_FILE, POOL_SIZE, FETCH_SIZE, CONNECT_TIMEOUT, LEASE, ACCEPT_SYSTEM);
+        url,
+        USER,
+        PASSWORD_FILE,
+        POOL_SIZE,
+        FETCH_SIZE,
+        CONNECT_TIMEOUT,
+        LEASE,
+        POLL_INTERVAL,
+        ACCEPT_SYSTEM);
   }
 
   /** A configured database may always hold one. */

@@ -14,7 +14,6 @@ import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,10 +29,7 @@ import org.jspecify.annotations.Nullable;
  * timeout; a later call takes the answer.
  */
 final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
-  /** With the election's and the header's polls, under 20 requests a second. */
-  private static final Duration IDLE_PERIOD = Duration.ofMillis(85);
 
-  private static final Duration BUSY_PERIOD = Duration.ofMillis(15);
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
   /** A poll that is out for longer is no sign that nothing has changed. */
@@ -49,21 +45,30 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   private static final Duration LAST_POLL = Duration.ofMillis(500);
 
   private final JdbcStorage storage;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PollSchedule schedule;
   private @Nullable BoundedConnection inUse; // guarded by this
   private final ExecutorService polls =
       Executors.newSingleThreadExecutor(Daemons.named("registrar-jdbc-feed"));
   private @Nullable Future<ChangeEvent> pending;
-  private long version;
-  private HeadLookup.@Nullable Head seen;
+  private volatile long version;
+  private long polledVersion;
+  private volatile HeadLookup.@Nullable Head seen;
   private ChangeEvent last = new ChangeEvent.Quiet();
-  private Deadline due = Deadline.after(Duration.ZERO);
-  private Deadline busy = due;
-  private Deadline overdue = due;
+  private Deadline overdue = Deadline.after(Duration.ZERO);
 
   JournalPoller(JdbcStorage storage, long afterVersion) {
     this.storage = storage;
     this.version = afterVersion;
+    this.schedule = new PollSchedule(storage.database().settings().polls());
+  }
+
+  @Override
+  public void onHead(HeadLookup.Head head) {
+    if (head.version() > version) {
+      schedule.behind(head.version());
+    } else if (head.equals(seen)) {
+      schedule.unchanged();
+    }
   }
 
   @Override
@@ -71,15 +76,12 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
     Deadline deadline = Deadline.after(timeout);
     requireOpen();
     while (last instanceof ChangeEvent.Quiet && !deadline.hasPassed()) {
-      if (pending == null) {
-        Uninterruptibly.await(due.atMost(deadline.left()), closed::await);
-      }
+      boolean due = pending != null || Uninterruptibly.await(deadline, schedule::await);
       requireOpen();
-      if (pending != null || due.hasPassed()) {
+      if (due) {
         ChangeEvent event = awaitPoll(deadline);
         if (event instanceof ChangeEvent.Committed) {
-          busy = Deadline.after(Duration.ofSeconds(1));
-          due = Deadline.after(BUSY_PERIOD);
+          schedule.delivered(version, polledVersion);
           return event;
         }
         last = event;
@@ -115,7 +117,7 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
 
   private synchronized Future<ChangeEvent> beginPoll() throws ClosedException {
     requireNotClosed();
-    due = Deadline.after(busy.hasPassed() ? IDLE_PERIOD : BUSY_PERIOD);
+    schedule.pollBegins();
     overdue = Deadline.after(ANSWER);
     return polls.submit(this::poll);
   }
@@ -138,6 +140,7 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
           seen = now;
           return new ChangeEvent.Quiet();
         }
+        polledVersion = head.version();
         deadline = Deadline.after(READ_TIMEOUT);
         return connection.query(deadline, handle -> step(handle, head.version()));
       } finally {
@@ -181,14 +184,14 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   }
 
   private void requireNotClosed() throws ClosedException {
-    if (closed.getCount() == 0) {
+    if (schedule.hasEnded()) {
       throw new ClosedException("the change feed after version " + version + " was closed");
     }
   }
 
   @Override
   public synchronized void close() {
-    closed.countDown();
+    schedule.end();
     polls.shutdown();
     Uninterruptibly.await(Deadline.after(LAST_POLL), this::awaitUnused);
     if (inUse != null) {

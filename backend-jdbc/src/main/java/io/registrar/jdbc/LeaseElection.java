@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jdbi.v3.core.Handle;
 
-/** A lease election in which candidates poll a few times per second. Thread-safe. */
+/** A lease election in which candidates poll. Thread-safe. */
 final class LeaseElection implements Election, JdbcStorage.Resource {
-  static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  static final Duration POLL_INTERVAL = PollIntervals.DEFAULT.lease();
 
   /** Then the lease is left to expire, or a candidate that never hears a reply would block all. */
   private static final int MOST_RETAKES = 3;
@@ -137,7 +137,8 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
 
   private boolean isAnswered(LeaseBid bid, Deadline deadline)
       throws StorageException, InterruptedException {
-    while (!bid.answered().await(pauseOf(deadline.left()).toNanos(), TimeUnit.NANOSECONDS)) {
+    while (!bid.answered()
+        .await(pauseOf(deadline.left(), POLL_INTERVAL).toNanos(), TimeUnit.NANOSECONDS)) {
       storage.requireOpen();
       if (deadline.hasPassed()) {
         return false;
@@ -206,7 +207,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
   /** Pauses between polls, and returns whether no time is left for another. */
   private boolean pause(long heard, Deadline deadline)
       throws StorageException, InterruptedException {
-    if (alarm.await(heard, pauseOf(deadline.left()))) {
+    if (alarm.await(heard, pauseOf(deadline.left(), database.settings().polls().lease()))) {
       storage.requireOpen();
       return !deadline.leaves(POLL_INTERVAL);
     }
@@ -217,8 +218,8 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
    * The last pause extends to the deadline. A poll started just before it would time out and be
    * mistaken for an unreachable election.
    */
-  static Duration pauseOf(Duration left) {
-    return left.compareTo(POLL_INTERVAL.multipliedBy(2)) < 0 ? left : POLL_INTERVAL;
+  static Duration pauseOf(Duration left, Duration interval) {
+    return left.compareTo(interval.plus(POLL_INTERVAL)) < 0 ? left : interval;
   }
 
   /**

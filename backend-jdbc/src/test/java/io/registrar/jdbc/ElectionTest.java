@@ -186,7 +186,7 @@ class ElectionTest {
   void failedCampaignSendsNoQueryAfterItsDeadline() {
     for (int millis = 0; millis <= 1000; millis++) {
       Duration left = Duration.ofMillis(millis);
-      Duration forAnswer = left.minus(LeaseElection.pauseOf(left));
+      Duration forAnswer = left.minus(LeaseElection.pauseOf(left, LeaseElection.POLL_INTERVAL));
       assertThat(forAnswer.isZero() || forAnswer.compareTo(LeaseElection.POLL_INTERVAL) >= 0)
           .as("with %s left, the next question has %s", left, forAnswer)
           .isTrue();

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The journal is optional and may be stale: then commits go on, and feeds say so. */
@@ -204,6 +205,15 @@ class JournalPollerTest {
       statement.execute("commit");
       assertThat(((Committed) feed.next(TIMEOUT)).version()).isEqualTo(1);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"199ms, 10secs, from 200ms", "3secs, 10secs, to 2secs", "1secs, 1secs, half of"})
+  void anUnbearablePollIntervalIsRefused(String interval, String lease, String why) {
+    assertThatThrownBy(
+            () -> database.open(Map.of("jdbc_poll_interval", interval, "jdbc_lease", lease)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("jdbc_poll_interval", why);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Scenario;
 import io.registrar.benchmark.harness.Trial;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 /** The entry point of a scenario's process. The names are those used in {@code table.md}. */
@@ -78,6 +79,26 @@ public final class Scenarios {
           Map.entry(
               "current-mariadb",
               trial -> CurrentReadScenario.run(trial, nCopies(2, StoreLocation.mariaDb(trial)))),
+          Map.entry(
+              "idle-leveldb",
+              trial ->
+                  StandbyScenario.idle(trial, List.of(StoreLocation.levelDb(trial.directory())))),
+          Map.entry(
+              "idle-log1",
+              trial -> StandbyScenario.idle(trial, List.of(StoreLocation.log(trial.directory())))),
+          Map.entry(
+              "idle-log",
+              trial ->
+                  StandbyScenario.idle(trial, StoreLocation.members(trial, Loopback.freePorts(3)))),
+          Map.entry(
+              "idle-jdbc",
+              trial -> StandbyScenario.idle(trial, nCopies(3, StoreLocation.jdbc(trial)))),
+          Map.entry(
+              "idle-mariadb",
+              trial -> StandbyScenario.idle(trial, nCopies(3, StoreLocation.mariaDb(trial)))),
+          Map.entry(
+              "idle-zookeeper",
+              trial -> StandbyScenario.idle(trial, nCopies(3, StoreLocation.zooKeeper(trial)))),
           Map.entry("expiry-log", ExpiryScenario::run),
           Map.entry("mariadb", MariaDbScenario::run),
           Map.entry("socket", SocketScenario::run),

@@ -55,6 +55,25 @@ final class StandbyScenario {
     with.measureTakeover("failover", ProcessHandle::destroyForcibly);
   }
 
+  /** The share of a processor that each master takes while nobody calls it. */
+  static void idle(Trial trial, List<StoreLocation> locations) throws Exception {
+    StandbyScenario scenario = new StandbyScenario(trial, locations, "");
+    scenario.change(scenario.awaitLeader(-1), RATE, 1);
+    // So little work takes long to compile, and to add up to many of the kernel's clock ticks.
+    TimeUnit.MILLISECONDS.sleep((long) (trial.options().warmUpSeconds * 5_000));
+    long began = System.nanoTime();
+    long before = scenario.processorNanos();
+    TimeUnit.MILLISECONDS.sleep((long) (trial.options().seconds * 5_000));
+    double used = scenario.processorNanos() - before;
+    trial.report("percent", 100 * used / (System.nanoTime() - began) / locations.size());
+  }
+
+  private long processorNanos() {
+    return masters.stream()
+        .mapToLong(master -> master.process().info().totalCpuDuration().orElseThrow().toNanos())
+        .sum();
+  }
+
   private void measureLag() throws Exception {
     int leader = awaitLeader(-1);
     Subprocess standby = masters.get((leader + 1) % masters.size());

@@ -33,6 +33,7 @@ public final class AddressBook {
 
   private final Map<MemberId, DatedAddress> known = new ConcurrentHashMap<>();
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
+  private long revision;
 
   /**
    * A member's address.
@@ -53,7 +54,7 @@ public final class AddressBook {
     synchronized (this) {
       changed = !isSame(address, known.get(member));
       if (changed) {
-        known.put(member, new DatedAddress(address, NO_TIMESTAMP));
+        set(member, new DatedAddress(address, NO_TIMESTAMP));
       }
     }
     notifyWatchers(changed);
@@ -65,7 +66,7 @@ public final class AddressBook {
     synchronized (this) {
       DatedAddress before = known.get(member);
       long later = before == null ? 1 : before.since + 1;
-      known.put(member, new DatedAddress(address, Math.max(System.currentTimeMillis(), later)));
+      set(member, new DatedAddress(address, Math.max(System.currentTimeMillis(), later)));
       changed = !isSame(address, before);
     }
     notifyWatchers(changed);
@@ -78,11 +79,22 @@ public final class AddressBook {
       DatedAddress before = known.get(member);
       boolean later = before == null ? known.size() < MAX_LEARNED : dated.since > before.since;
       if (later && !isWildcard(dated.address)) {
-        known.put(member, dated);
+        set(member, dated);
         changed = !isSame(dated.address, before);
       }
     }
     notifyWatchers(changed);
+  }
+
+  private synchronized void set(MemberId member, DatedAddress address) {
+    if (!address.equals(known.put(member, address))) {
+      revision++;
+    }
+  }
+
+  /** Rises with each change of an address or of its timestamp. */
+  public synchronized long revision() {
+    return revision;
   }
 
   private void notifyWatchers(boolean changed) {
@@ -122,7 +134,7 @@ public final class AddressBook {
                 ? known.size() < MAX_LEARNED
                 : about.equals(peer) && before.since == NO_TIMESTAMP;
         if (counts && !isWildcard(line.getValue())) {
-          known.put(about, new DatedAddress(line.getValue(), NO_TIMESTAMP));
+          set(about, new DatedAddress(line.getValue(), NO_TIMESTAMP));
           changed |= !isSame(line.getValue(), before);
         }
       }
