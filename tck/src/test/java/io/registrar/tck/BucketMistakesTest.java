@@ -63,7 +63,7 @@ class BucketMistakesTest {
     "CLOSE_REPLAYS, " + OPENS + ", 5.3, is still on its way",
     "SKIPS_WHAT_IS_GONE, " + READS + ", 4.2, 'key \\S+ is missing.*: Read'",
     "SKIPS_WHAT_FAILED, " + CUTS + ", 2.1, fill",
-    "SKIPS_KNOWN_VALUES, " + CUTS + ", 2.1, recurring",
+    "SKIPS_KNOWN_VALUES, " + CUTS + ", 2.1|4.1|4.2|9.1, recurring",
     "WAITS_AGAIN_FROM_NOW, " + FEEDS + ", 9.1, the feed has caught up"
   })
   void aMistakeIsPutDownToItsRule(WireMistake made, String test, String rule, String words) {

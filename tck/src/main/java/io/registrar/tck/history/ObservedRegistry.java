@@ -134,7 +134,7 @@ public final class ObservedRegistry {
           .skip(1)
           .limit(2)
           .forEach(next -> what.append("\n      then ").append(next));
-      throw broken(violations.get(0).contractRules(), what.toString());
+      throw broken(Violation.contractRules(violations), what.toString());
     }
   }
 

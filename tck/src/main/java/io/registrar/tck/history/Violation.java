@@ -1,6 +1,7 @@
 package io.registrar.tck.history;
 
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,14 @@ record Violation(String rule, String what, @Nullable Call call) {
       case "H9" -> ofTheFence();
       default -> "5.4";
     };
+  }
+
+  /** The rules for the first violation. If wrong records stay wrong, a commit is to blame. */
+  static String contractRules(List<Violation> all) {
+    Violation first = all.get(0);
+    boolean lasting = all.stream().anyMatch(it -> it.rule.equals("H10") && it.call == null);
+    boolean symptom = lasting && first.rule.equals("H10") && first.call != null;
+    return (symptom ? "2.1, " : "") + first.contractRules();
   }
 
   private String ofWhatWasShown() {
