@@ -64,10 +64,10 @@ build_if_missing() {
   fi
 }
 
-# Whether a source is newer than the last build, which has put the jars into lib anew.
+# Whether a source is newer than the last build, which has made the program's jar anew.
 changed() {
   [ -n "$(find "$root/$folder/src/main" "$root/registrar-api/src/main" "$root/admin/src/main" "$root"/tck*/src/main "$root"/backend-*/src/main \
-    -type f -newer "$target/lib")" ]
+    -type f -newer "$jar")" ]
 }
 
 build() {
