@@ -28,7 +28,7 @@ interface ChangeRules extends RuleGroup {
   /** In total more than a storage is likely to retain; each is within the minimum limits. */
   int LARGE_BATCHES = 24;
 
-  /** Eight of them are a batch. */
+  /** A value size of which eight fit in one batch. */
   int LARGE_VALUE = (int) Limits.LEAST_BATCH_BYTES / 9;
 
   @Rule(
@@ -75,7 +75,7 @@ interface ChangeRules extends RuleGroup {
 
   @Rule(
       value = "9.1",
-      expects = "who follows beside commits is told every one of them",
+      expects = "a feed delivers every commit that is made while it is being read",
       lookAt = "commits made between a feed's look at what is there, and its wait")
   default void rule_9_1_whoFollowsBesideCommitsMissesNone() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
@@ -105,7 +105,7 @@ interface ChangeRules extends RuleGroup {
 
   @Rule(
       value = "9.1",
-      expects = "what took no effect is not told",
+      expects = "a feed delivers no commit that had no effect",
       lookAt = "followers that are told before the checks of the fence and of the limits")
   default void rule_9_1_whatTookNoEffectIsNotTold() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
@@ -190,7 +190,7 @@ interface ChangeRules extends RuleGroup {
 
   @Rule(
       value = "9.2",
-      expects = "who is behind is told all, or to start from a snapshot; never with a gap",
+      expects = "a lagging feed delivers every commit or StartFromSnapshot, never a gap",
       lookAt = "what is kept of old commits, after many and after a restart")
   default void rule_9_2_whoIsBehindIsNeverLeftAGap() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");

@@ -36,7 +36,7 @@ interface CommitRules extends RuleGroup {
   /** Allows for an engine's background work after the commit. */
   Duration A_LITTLE_LATER = Duration.ofMillis(250);
 
-  /** Each leaves its record, which every reader has to read. */
+  /** Caps the batches, because each adds a record that every reader must read. */
   int MOST_BATCHES = 1_000;
 
   @Rule(

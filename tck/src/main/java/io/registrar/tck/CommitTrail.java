@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * would otherwise mislead. Thread-safe.
  */
 final class CommitTrail {
-  /** Where such a cause is to be found, whatever the rule is about. */
+  /** The debugging hint for a late or duplicated commit, whichever rule failed. */
   static final String LOOK_AT =
       "what becomes of a commit after its answer, or its failure: queues, repetitions, threads that"
           + " write later";

@@ -197,7 +197,7 @@ interface ConnectionRules extends RuleGroup {
     // Each enumeration numbers its registries from 1, and so needs a target of its own.
     StorageTarget fresh = engine.untouched().get();
     underTest().open(fresh).close();
-    // An enumeration in which no fault at all happens blames the detour, hence the lost reply.
+    // Include a lost reply: a run that injects no fault would report that the proxy was bypassed.
     Set<Fate> fates =
         EnumSet.of(Fate.REPLY_LOST, Fate.ERROR_AFTER_THE_EFFECT, Fate.ERROR_BEFORE_THE_EFFECT);
     return new FaultEnumeration(
@@ -210,7 +210,7 @@ interface ConnectionRules extends RuleGroup {
     return time(System.getProperty(SECONDS, "8"));
   }
 
-  /** The meaning of {@link #SECONDS}; empty for the whole product. */
+  /** Parses the value of {@link #SECONDS}; empty means no time limit. */
   static Optional<Duration> time(String setting) {
     if (setting.equals("all")) {
       return Optional.empty();

@@ -81,7 +81,7 @@ interface CutOffRules extends RuleGroup {
       if (proxy.passed(Direction.TO_SERVER) == 0) {
         throw HookFailed.idleDetour();
       }
-      // Silence, and not an error: only its own clock can tell the leader.
+      // Hold traffic without an error, so that the leader must detect the expiry by its own clock.
       proxy.hold(Direction.TO_SERVER);
       proxy.hold(Direction.TO_CLIENT);
       Optional<ElectedCandidate> won = ElectedCandidate.within(LONGEST_LEASE, direct, SECOND);

@@ -32,7 +32,7 @@ record ElectedCandidate(Candidate candidate, Leadership leadership) implements A
         .orElseThrow(() -> new TooLate(candidate.id() + " has not led within " + time));
   }
 
-  /** Repeats a trial that answers whether its leader kept the lead, until one has. */
+  /** Retries the trial until it returns true, which means that its leader kept the lead. */
   static void mustKeepTheLead(String when, Callable<Boolean> trial) throws Exception {
     for (int attempt = 1; !trial.call(); attempt++) {
       TooLate.unless(

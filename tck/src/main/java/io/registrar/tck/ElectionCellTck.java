@@ -107,7 +107,9 @@ public abstract class ElectionCellTck {
     }
   }
 
-  /** All write at once on the same condition. Only true is certain, so none need answer it. */
+  /**
+   * Races conditional writes. All may return false, since false does not prove that a write failed.
+   */
   private static void race(List<RetryingCell> racers, Optional<Tagged> seen, int race)
       throws Exception {
     CyclicBarrier start = new CyclicBarrier(racers.size());

@@ -29,7 +29,7 @@ interface EngineRules extends RuleGroup {
       lookAt =
           "what the engine keeps only in memory, such as loaded scripts, prepared statements, watches and sessions; each must be set up again")
   default void rule_7_3_aStorageOutlivesARestartOfItsEngine() throws Exception {
-    // The report needs the storage's capabilities to say whether this test is missed.
+    // The report needs the storage's capabilities to list this test as not tested.
     underTest().open().close();
     Callable<? extends Faults.RestartableEngine> start =
         underTest().faults().restarts().orElseThrow(() -> new NotApplicable(TckReport.NO_RESTART));

@@ -29,7 +29,7 @@ enum FailedCall {
   final String rule;
   final String expects;
 
-  /** The beginnings of the rules whose tests try to make this call fail. */
+  /** The number prefixes of the rules whose tests make this call fail on purpose. */
   private final List<String> testedBy;
 
   FailedCall(String method, String rule, String expects, String testedBy) {

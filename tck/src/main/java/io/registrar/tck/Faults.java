@@ -211,7 +211,7 @@ public final class Faults {
     void forget(StorageTarget target) throws Exception;
   }
 
-  /** Words an error in the engine's protocol. Called by several threads. */
+  /** Encodes an error reply in the engine's protocol. Called by several threads. */
   @FunctionalInterface
   public interface ErrorReply {
     /**

@@ -84,13 +84,13 @@ final class FeedReplay {
     return session;
   }
 
-  /** Takes a new session's snapshot for the state of its version, and returns it. */
+  /** Records a new session's snapshot as the expected state of its version, and returns it. */
   RegistryContents adopt(RegistryContents fence) {
     states.put(fence.version(), fence);
     return fence;
   }
 
-  /** The next event; quiet, after a pause, if the storage is unavailable, which it may be. */
+  /** Returns the next event. If the storage is unavailable, pauses and returns {@code Quiet}. */
   static ChangeEvent poll(ChangeFeed feed, Duration timeout) throws StorageException {
     try {
       return feed.next(timeout);
@@ -140,7 +140,9 @@ final class FeedReplay {
     return oldest;
   }
 
-  /** The same for a new feed, and for one that starts where that one says that it can. */
+  /**
+   * Runs {@link #mustFollow} on a new feed and, if that gives up, from the version that it offers.
+   */
   void mustCatchUp(Storage storage, long after, String who) throws StorageException {
     try (ChangeFeed feed = storage.changes(after)) {
       long oldest = mustFollow(feed, after, who);

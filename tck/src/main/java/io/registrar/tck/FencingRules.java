@@ -151,7 +151,7 @@ interface FencingRules extends RuleGroup {
   @Rule(
       value = "3.3",
       expects = "a fenced session fails with FencedException from its next call on, for good",
-      lookAt = "sessions that find their way back, or change to another exception")
+      lookAt = "fenced sessions that work again, or change to another exception")
   default void rule_3_3_aFencedSessionStaysFenced() throws Exception {
     Storage storage = underTest().open();
     StorageSession old = RegistryUnderTest.lead(storage);

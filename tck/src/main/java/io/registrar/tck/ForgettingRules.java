@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assertions;
 
-/** Rules 4.3, 9.2 and 9.4 when the engine forgets old versions: a reader may fail, but not err. */
+/** Rules 4.3, 9.2 and 9.4 after compaction: a read may fail, but must not return wrong data. */
 interface ForgettingRules extends RuleGroup {
   /** So many batches of 4,000 records are more than the largest page that the kit tests. */
   int BATCHES = 3;

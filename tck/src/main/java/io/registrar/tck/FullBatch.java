@@ -26,7 +26,9 @@ enum FullBatch {
   private static final int[] ALPHABET =
       "abcdefghXYZ0189'\"\\/% \t\u00e9\u4e16\ud83d\ude00".codePoints().toArray();
 
-  /** A batch of puts that is at the byte limit, unless keys and values are at theirs before. */
+  /**
+   * Builds a batch of puts that reaches the byte limit, as far as the key and value limits allow.
+   */
   Batch within(Limits limits) {
     int overhead = StoredRecord.countedBytes(key(0));
     long fitting = limits.maxBatchBytes() / overhead;

@@ -37,7 +37,7 @@ interface HistoryRules extends RuleGroup {
   @Rule(
       value = NUMBER,
       expects =
-          "what clients were told, at random and beside each other, fits one order of commits",
+          "the answers to concurrent random calls fit one order of commits",
       lookAt =
           "the check that failed: H1 to H4 lost or revived commits, H5 to H7 and H10 reads,"
               + " H8 and H9 fences, H11 time")
@@ -59,7 +59,7 @@ interface HistoryRules extends RuleGroup {
     requireAllChecked(checked, CALLS);
   }
 
-  /** Histories that ran out of time have found nothing, which is less than was asked for. */
+  /** Reports the test as not run if time ran out before enough calls were checked. */
   static void requireAllChecked(int checked, int wanted) {
     if (checked < wanted) {
       throw new MachineTooBusy(

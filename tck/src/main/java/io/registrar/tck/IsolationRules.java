@@ -29,7 +29,7 @@ interface IsolationRules extends RuleGroup {
       replays.add(new FeedReplay());
       sessions.add(RegistryUnderTest.lead(new SteadyStorage(own)));
     }
-    // In turns, so that all have the same versions, with other keys and headers.
+    // Commit round-robin, so that the registries have equal versions but different contents.
     for (int n = 0; n < 3 * storages.size(); n++) {
       int whose = n % storages.size();
       Batch batch =
@@ -68,7 +68,7 @@ interface IsolationRules extends RuleGroup {
         Assertions.assertTrue(
             leaders.stream().noneMatch(other -> told.equals(Optional.of(other.candidate()))),
             "the leader of another registry is told as this one's: " + told);
-        // One id in all, as a host has that runs a master for each registry.
+        // Use the same candidate id everywhere, like a host that runs one master per registry.
         String address = "http://127.0.0.1:" + (leaders.size() + 1);
         leaders.add(ElectedCandidate.of(election, new Candidate("master", address)));
       }
@@ -101,7 +101,9 @@ interface IsolationRules extends RuleGroup {
     }
   }
 
-  /** Their names begin with the target's, since the engine may be that of other tests too. */
+  /**
+   * Opens registries whose names start with the target's, since other tests may share the engine.
+   */
   private List<Storage> neighbours() throws StorageException {
     StorageTarget target = underTest().target();
     String name = target.registry().text();

@@ -40,8 +40,8 @@ interface LargeStepRules extends RuleGroup {
   private void followsFullBatches(FeedKind kind) throws Exception {
     Limits declared = kind.required(underTest()).limits();
     for (FullBatch shape : FullBatch.values()) {
-      // A feed may give up on large commits (9.4). One that does so at the least limits is spared
-      // the declared ones; one that does so only at those has still shown a large step.
+      // A feed may give up on large commits (9.4). Try the minimum limits first, and the declared
+      // limits only if the feed delivered that step.
       if (delivers(kind, shape, "least", own -> Limits.LEAST) && !declared.equals(Limits.LEAST)) {
         // Limits may depend on the location, as ZooKeeper's do on the length of its path.
         delivers(kind, shape, "declared", Storage::limits);

@@ -82,7 +82,7 @@ interface OptionalRules extends RuleGroup {
       boolean remote = has(Capability.SHARED) || !options().isEmpty();
       remote &= underTest().faults().connection().isEmpty();
       assertTrue(remote || !ours, "it gave this machine's own clock");
-      // Ten minutes are less than any two time zones differ.
+      // The tolerance of ten minutes is small enough to catch any time zone error.
       assertTrue(Duration.between(now, told).abs().toMinutes() < 10, told + " was given at " + now);
       Deadline.after(Duration.ofSeconds(5))
           .await(

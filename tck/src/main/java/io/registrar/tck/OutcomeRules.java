@@ -28,7 +28,7 @@ interface OutcomeRules extends RuleGroup {
   /** How much later a batch of unknown outcome may arrive and still be detected. */
   Duration STRAGGLES = Duration.ofMillis(400);
 
-  /** After how many unknown outcomes the kit waits for the straggler. */
+  /** The number of unknown outcomes after which the kit waits for a delayed write. */
   int WAITED_FOR = 3;
 
   @Rule(

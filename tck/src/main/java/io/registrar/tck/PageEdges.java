@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Fills a registry so that pages of every usual size end at awkward places, and reads it back. */
+/**
+ * Tests pagination: puts edge cases at the boundaries of common page sizes, and reads them back.
+ */
 final class PageEdges {
   /** Neighbours that are prefixes, differ in case alone, or sort otherwise in UTF-16. */
   private static final List<String> ENDINGS =
@@ -40,7 +42,10 @@ final class PageEdges {
     session = RegistryUnderTest.lead(storage);
   }
 
-  /** A kind grows in front of a lower id: a page ends with the registry, and then with the kind. */
+  /**
+   * Tests pages limited by record count, including pages that end at the last record of the
+   * registry or of a kind. The following kind has a lower id.
+   */
   void byCount() throws StorageException {
     put("n", "0", Samples.text("last"));
     for (int n = 0; n < 10_000; n++) {
@@ -64,7 +69,7 @@ final class PageEdges {
     long values = 0;
     for (int n = 0; values < 17 << 20; n++) {
       long size = 4_096 + 250L * n;
-      // Beside each value: nothing, the id, the whole key, or what a batch counts.
+      // Try each per-record overhead: none, the id, the whole key, or what a batch counts.
       for (int beside : new int[] {0, 2, 7, 71}) {
         for (int budget : BUDGETS_IN_64_KIB) {
           for (long unit : new long[] {65_536, budget < 16 ? 64_000 : 62_500}) {
@@ -133,7 +138,9 @@ final class PageEdges {
     batch.put(key, value);
   }
 
-  /** Counting each key as at least its share of the bytes keeps the limit on keys as well. */
+  /**
+   * Charges each key a minimum share of the byte limit, so that the key limit is also respected.
+   */
   private void makeRoom(RecordKey key, int valueBytes) throws StorageException {
     long most = storage.limits().maxBatchBytes();
     long more = Math.max(StoredRecord.countedBytes(key) + valueBytes, most / 3_000);

@@ -98,7 +98,7 @@ record RegistryContents(long version, Header header, SortedMap<RecordKey, Stored
             + gap(expected));
   }
 
-  /** A fault in paging fails any rule that reads enough; where the gap begins gives it away. */
+  /** Describes where the missing records begin, which helps to recognize a pagination bug. */
   private String gap(RegistryContents expected) {
     long whole = expected.records.keySet().stream().takeWhile(records::containsKey).count();
     return version != expected.version || whole < LEAST_PAGE || whole == expected.records.size()

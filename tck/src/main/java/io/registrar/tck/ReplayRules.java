@@ -77,7 +77,7 @@ interface ReplayRules extends RuleGroup {
     };
   }
 
-  /** Each replaces a record, adds one and deletes one: seldom a divisor of a page's size. */
+  /** Builds batches of three changes each, so that most page sizes split a commit. */
   static Batch[] small(int count) {
     Batch[] batches = new Batch[count];
     for (int n = 0; n < count; n++) {

@@ -62,13 +62,14 @@ interface ReplicaRules extends RuleGroup {
       lookAt = "the engine's error for too few replicas: the primary may already have the write")
   default void rule_5_1_aCommitThatWaitsForReplicasInVainHasNotFailed() throws Exception {
     try (ReplicatedRegistry registry = ReplicatedRegistry.start(underTest())) {
-      // The short timeout ends the backend's own wait, and the ordinary one lets the engine's end.
+      // The short timeout expires in the backend; the ordinary one lets the engine time out first.
       List<Duration> timeouts =
           List.of(Deadline.scaled(STALLED_COMMIT), RegistryUnderTest.timeout());
       for (Duration timeout : timeouts) {
         registry.stallAll();
         if (registry.attempt(timeout) == Outcome.COMMITTED) {
-          // Only a failover tells a backend that waits for no replica from a stall that is none.
+          // The commit succeeded, so either the backend ignores replicas or the stall failed. Fail
+          // over to see which.
           registry.failOver();
         } else {
           registry.resume();

@@ -44,7 +44,7 @@ final class ReplicatedRegistry implements AutoCloseable {
   private @Nullable Attempt attempt;
   private int batches;
 
-  /** What a commit was told, and the states without it and with it. */
+  /** A commit's reported outcome, and the expected states without and with its effect. */
   private record Attempt(Outcome told, RegistryContents without, RegistryContents with) {}
 
   private ReplicatedRegistry(
@@ -134,7 +134,7 @@ final class ReplicatedRegistry implements AutoCloseable {
     return told;
   }
 
-  /** Ends the stall with all that the primary has. */
+  /** Resumes replication, so that no write on the primary is lost. */
   void resume() throws Exception {
     engine.resume();
     MachineLoad load = MachineLoad.watch();
@@ -146,7 +146,7 @@ final class ReplicatedRegistry implements AutoCloseable {
     }
   }
 
-  /** Ends the stall of all replicas with the loss of what only the primary has. */
+  /** Fails over to a stalled replica, which loses the writes that were not replicated. */
   void failOver() throws Exception {
     // With no client left to send the commit again, only a faulty hook can let it survive.
     closeStorages();
@@ -183,7 +183,9 @@ final class ReplicatedRegistry implements AutoCloseable {
     return failed;
   }
 
-  /** Fails unless the attempted commit ended as it was told; returns whether it took effect. */
+  /**
+   * Checks the stored state against the commit's reported outcome; returns whether it took effect.
+   */
   private boolean settle(String when) throws Exception {
     Attempt made = Objects.requireNonNull(attempt);
     RegistryContents found = reopen();

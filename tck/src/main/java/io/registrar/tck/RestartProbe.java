@@ -12,14 +12,14 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** Reads all through one restart: behind a pooler or gateway, reads fail or wait meanwhile. */
+/** Detects a restart behind a pooler or gateway by reading continuously until it is over. */
 final class RestartProbe {
-  /** No server is killed and answers again in less. */
+  /** The shortest gap between reads that counts as a restart. */
   private static final long OUTAGE_NANOS = Duration.ofMillis(50).toNanos();
 
   private RestartProbe() {}
 
-  /** What the reader met. */
+  /** Whether a read failed, and the longest gap between replies. */
   private record Reads(boolean failed, long longestGapNanos) {}
 
   /**
@@ -54,7 +54,7 @@ final class RestartProbe {
     }
   }
 
-  /** The last read begins after the restart, and so meets a connection that has died unnoticed. */
+  /** Reads until stopped. The last read starts after the restart, to detect a dead connection. */
   private static Reads readUntil(AtomicBoolean over, Storage storage, long began) {
     long answered = began;
     long longest = 0;

@@ -26,7 +26,10 @@ record RetryingCell(ElectionCell cell) {
                 : cell.replace(seen.get().tag(), bytes.clone(), timeout));
   }
 
-  /** The read decides, because a repeated write may answer false after its own first attempt. */
+  /**
+   * Writes and verifies by reading, since a retry may return false after the first attempt
+   * succeeded.
+   */
   Tagged mustWrite(Optional<Tagged> seen, byte[] bytes) throws StorageException {
     write(seen, bytes);
     return mustHold(

@@ -39,8 +39,8 @@ public final class RuleBroken extends AssertionError {
   }
 
   /**
-   * A generated trial is judged by all rules, so it may show another than its test is named for. A
-   * call that fails in a test's set-up does so too.
+   * Returns the broken rule. It may differ from the tested rule if a generated trial or a set-up
+   * call failed.
    */
   private static String broken(Rule tested, Throwable cause) {
     return Finding.in(cause)

@@ -58,7 +58,7 @@ final class StaleAnswers {
         }
       }
     } catch (UnavailableException waitsForTheReplica) {
-      // That is the right answer of a client whose server lags.
+      // A client whose server lags may correctly report that it is unavailable.
     }
   }
 

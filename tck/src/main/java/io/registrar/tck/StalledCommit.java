@@ -18,7 +18,7 @@ final class StalledCommit {
 
   private StalledCommit() {}
 
-  /** What the commit was told; fails under rule 5.4 if it hangs. */
+  /** Returns the commit's reported outcome; fails under rule 5.4 if the commit hangs. */
   static Outcome make(Callable<Outcome> commit, Duration timeout) throws Exception {
     MachineLoad load = MachineLoad.watch();
     try (Workers workers = new Workers()) {

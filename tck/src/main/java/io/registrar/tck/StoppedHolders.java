@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes over from holders that are stopped, which must not block that (rule 3.4). On a starved
- * machine, a takeover that fails is followed by more, to tell a lock from the load.
+ * Checks that a suspended session holder does not block a takeover (rule 3.4). On an overloaded
+ * machine, a late takeover is retried to distinguish a held lock from load.
  */
 final class StoppedHolders {
-  /** A stop need not hit the holder within its transaction, so a proof may take many. */
+  /** The maximum number of takeovers. Only some suspensions catch the holder in a transaction. */
   private static final int MOST = 20;
 
   private static final String TAKEOVER = "a takeover from a stopped holder";

@@ -96,13 +96,16 @@ final class WatchedEngine implements Faults.RestartableEngine {
       try {
         idle.connect(engine.address(), (int) CONNECT.toMillis());
       } catch (IOException down) {
-        // An engine that does not answer is not one that has lived on; the trials judge the rest.
+        // An unreachable engine is no sign of a skipped restart. The trials report any failure.
         idle.close();
       }
     }
   }
 
-  /** Skips a greeting, and sends nothing, which could make the engine hang up. */
+  /**
+   * Returns whether the idle connection closes in time. Discards any greeting and sends nothing,
+   * because unexpected bytes could make the engine disconnect.
+   */
   private boolean endsWithin(Duration time) throws IOException {
     try {
       idle.setSoTimeout((int) Math.max(1, time.toMillis()));

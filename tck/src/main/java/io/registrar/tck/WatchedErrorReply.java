@@ -28,7 +28,8 @@ final class WatchedErrorReply implements Faults.ErrorReply {
       given.addAndGet(error.length > 0 ? 1 : 0);
       return error;
     } catch (RuntimeException | AssertionError e) {
-      // On the proxy's thread, it would reach no test and leave the connection open.
+      // Save the exception: thrown on the proxy's thread, it would fail no test and leak the
+      // connection.
       LoggerFactory.getLogger(WatchedErrorReply.class).warn("The hook of withErrorReply threw", e);
       thrown = e;
       return new byte[0];

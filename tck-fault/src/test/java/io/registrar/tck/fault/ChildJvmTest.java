@@ -19,7 +19,7 @@ class ChildJvmTest {
   private static final String FLOOD =
       IntStream.range(0, LINES_OF_FLOOD).mapToObj(i -> "line " + i + "\n").collect(joining());
 
-  /** Says everything twice, and ends on demand. */
+  /** Echoes each input line twice, and exits on command. */
   public static final class Echo {
     public static void main(String[] arguments) throws Exception {
       System.out.println("ready " + String.join(",", arguments));
@@ -31,7 +31,7 @@ class ChildJvmTest {
           System.exit(Integer.parseInt(line.substring(4)));
         }
         if (line.equals("flood")) {
-          // One write, smaller than what a pipe takes at once: said whole or not at all.
+          // This write is smaller than the pipe's buffer, so it arrives whole or not at all.
           System.out.print(FLOOD);
           System.out.flush();
           continue;
@@ -138,7 +138,7 @@ class ChildJvmTest {
     }
   }
 
-  /** Starts a child, and tells what that says. */
+  /** Starts a child JVM and prints its output. */
   public static final class Parent {
     public static void main(String[] arguments) throws Exception {
       try (ChildJvm child = ChildJvm.start(Needs.class, LIFE)) {
@@ -147,7 +147,7 @@ class ChildJvmTest {
     }
   }
 
-  /** Tells which options of its parent it has. */
+  /** Prints the JVM options that it inherited. */
   public static final class Needs {
     public static void main(String[] arguments) {
       System.out.println(
@@ -159,7 +159,7 @@ class ChildJvmTest {
     }
   }
 
-  /** Tells how long a second is. */
+  /** Prints one second scaled by the time factor. */
   public static final class Factor {
     public static void main(String[] arguments) {
       System.out.println(Deadline.scaled(Duration.ofSeconds(1)));

@@ -174,7 +174,7 @@ class TcpProxyTest {
     return new String(socket.getInputStream().readNBytes(bytes), StandardCharsets.US_ASCII);
   }
 
-  /** What comes until the connection ends; a reset is an end. */
+  /** Reads until the connection is closed or reset. */
   private static String endOf(Socket socket) throws IOException {
     StringBuilder text = new StringBuilder();
     try {

@@ -23,7 +23,7 @@ public enum BatchKind {
   private static final int KEYS = 1_200;
   private static final int LARGEST_BATCH = 2 << 20;
 
-  /** More than one of these keys counts for in a batch. */
+  /** An upper bound on the bytes that one key adds to a batch. */
   private static final int KEY_BYTES = 100;
 
   /**

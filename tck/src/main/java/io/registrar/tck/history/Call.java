@@ -64,7 +64,7 @@ sealed interface Call {
   record HeadRead(int client, long invoked, long completed, long version, long headOp)
       implements Call {}
 
-  /** A step of a feed; it shows what all steps so far have made of the follower's copy. */
+  /** A feed event, with the state of the follower's copy after applying it. */
   record Step(int client, long invoked, long completed, Seen seen, ObservedFeed.Kind kind)
       implements Call {}
 

@@ -35,7 +35,7 @@ public final class Finding extends AssertionError {
     return List.of(rules.split(", "));
   }
 
-  /** The same, put down to another rule. */
+  /** Returns a copy of this finding that is attributed to another rule. */
   public Finding of(String rule) {
     Finding other = new Finding(rule, what);
     // As a cause, the backend's exception could make the failure look like one of load.

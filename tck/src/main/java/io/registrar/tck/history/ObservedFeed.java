@@ -80,7 +80,9 @@ public final class ObservedFeed {
     return false;
   }
 
-  /** The engine is about to forget what the feed needs. Any thread may say so. */
+  /**
+   * Allows the feed to give up, because the engine is about to compact its history. Thread-safe.
+   */
   public void mayGiveUp() {
     forgotten = true;
   }

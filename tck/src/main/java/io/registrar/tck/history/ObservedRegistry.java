@@ -104,7 +104,7 @@ public final class ObservedRegistry {
     }
   }
 
-  /** Closes a storage; its calls may say so from now on. */
+  /** Closes a storage, and accepts {@code ClosedException} from its calls from now on. */
   public void close(Storage storage) {
     closed.add(storage);
     MachineLoad began = MachineLoad.watch();
@@ -116,7 +116,10 @@ public final class ObservedRegistry {
     return closed.contains(storage);
   }
 
-  /** Reads the registry, which nobody may write to any more, and fails unless the model fits. */
+  /**
+   * Reads the final state and checks the recorded history against it. All writers must have
+   * stopped.
+   */
   public void mustBeExplained(Storage storage, Duration timeout) {
     State after = patiently("4.2", "a read", timeout, () -> state(storage, timeout));
     Function<Call.Commit, Batch> written =
@@ -224,7 +227,9 @@ public final class ObservedRegistry {
     calls.add(call);
   }
 
-  /** A thread's calls follow each other, as those of a history's client do. */
+  /**
+   * Returns a client id for the current thread, since the calls of one client must be sequential.
+   */
   static int client() {
     return System.identityHashCode(Thread.currentThread());
   }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** [Internal] Words a backend's own exception with its causes, which hold the engine's error. */
+/** [Internal] Formats a backend's exception with its causes, which hold the engine's error. */
 public final class Thrown {
   private static final int MOST_CAUSES = 20;
 

@@ -5,10 +5,10 @@ import io.registrar.tck.fault.internal.Judged;
 import io.registrar.tck.history.Finding;
 import java.util.List;
 
-/** One item of each of the five lists. */
+/** The parameters of one trial: a call, a start state, an exchange, a fault and an interference. */
 record Combination(
     SpiCall call, StartState state, Exchange exchange, Fate fault, Interference interference) {
-  /** What the model concludes from a registry that has been set back, or fenced by nobody. */
+  /** The rules that the history check reports after a rollback or an unexplained fencing. */
   private static final List<String> SYMPTOMS =
       List.of("2.1", "2.2", "2.3", "3.1", "3.4", "4.1", "4.2");
 
@@ -42,9 +42,10 @@ record Combination(
     return state == StartState.RESTARTED || interference == Interference.ENGINE_RESTARTS;
   }
 
-  /** Whether it differs from every other combination in what it can show. */
+  /** Returns whether this combination can reveal something that no other one does. */
   boolean makesSense() {
-    // The end of every trial has a rival and a second try; only a held request tells them apart.
+    // Every trial ends with a rival and a retry anyway. An interference after the call therefore
+    // adds something only while a request is still held.
     boolean ordered = !interference.followsTheCall() || fault.outlastsTheCall();
     boolean happens =
         interference != Interference.NOTHING
@@ -84,10 +85,10 @@ record Combination(
       return why;
     }
     if (call == SpiCall.OPEN || call == SpiCall.SESSION_CLOSE) {
-      // These calls answer nothing, so the harm that they do shows in the answers of healthy ones.
+      // These calls return no data, so any damage that they do shows up in other calls.
       return finding.of("6.2");
     }
-    // So does the harm of a commit's request that lands after its caller was answered.
+    // A commit request that arrives after the call has returned also shows up in other calls.
     boolean late = state.holdsARequest() || (call.isACommit() && fault.outlastsTheCall());
     return late && finding.getCause() == null
         ? finding.of("5.3, " + String.join(", ", finding.rules()))

@@ -21,7 +21,7 @@ final class DoubtSearch {
     this.counter = counter;
   }
 
-  /** Repeats a trial, which takes the number of a request, until it gets into its state. */
+  /** Runs the trial with different request numbers until it reaches its start state. */
   Passed run(IntFunction<Passed> trial) {
     int count = requests();
     int first = afterTheEffect;

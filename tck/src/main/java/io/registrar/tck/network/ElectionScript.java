@@ -52,7 +52,7 @@ final class ElectionScript implements TrialScript {
       election.resign(election.mustWin(far, FAR));
     } else if (combination.state() == StartState.RESIGNED) {
       election.resign(election.mustWin(near, EARLIER));
-      // An expiry takes its count of exchanges from here, and there the storage has asked this too.
+      // The EXPIRED state reuses this state's exchange count, so make the same query as it does.
       election.namesNobody(far);
     } else if (combination.state() == StartState.EXPIRED && !letALeaseRunOut()) {
       return false;
@@ -122,7 +122,7 @@ final class ElectionScript implements TrialScript {
     if (combination.restartsTheEngine() && combination.call() == SpiCall.RENEWAL) {
       mustRenewAgain(Objects.requireNonNull(own));
     }
-    // It wins at once if a late request has ended the lease of one who still leads.
+    // This campaign wins at once if a delayed request wrongly ended the current leader's lease.
     election.campaign(near, LAST, NOTICE);
     for (Term term : election.terms()) {
       election.mustBeNamed(term, near);

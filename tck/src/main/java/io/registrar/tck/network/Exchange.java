@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * The third list: where in a call a fault is injected. An exchange is what a client sends on one
+ * Where in a call a fault is injected. An exchange is what a client sends on one
  * connection until the engine answers, with that answer; or what the engine sends unasked. A long
  * stream counts as several.
  *
@@ -32,7 +32,10 @@ record Exchange(int number, int of, int later) {
     return of - number;
   }
 
-  /** All numbers up to a count; of too many the first, the last two, and others by chance. */
+  /**
+   * Returns 1 to {@code count} or, if those are too many, the first, the last two and a random
+   * sample.
+   */
   static List<Integer> sample(int count, int most, Random random) {
     List<Integer> all = new ArrayList<>(IntStream.rangeClosed(1, count).boxed().toList());
     while (all.size() > most) {

@@ -4,7 +4,7 @@ import io.registrar.tck.fault.Direction;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** [Internal] The fourth list: the fault that is injected into an exchange. */
+/** [Internal] The network fault that is injected into an exchange. */
 public enum Fate {
   REQUEST_WAITS(
       Direction.TO_SERVER, Effect.WAITS, Aftermath.NONE, "the request waits, then arrives"),
@@ -120,7 +120,7 @@ public enum Fate {
     this.words = words;
   }
 
-  /** This fault, the last, and those between them in the list. */
+  /** Returns the faults from this one to {@code last}, inclusive. */
   public Set<Fate> to(Fate last) {
     return EnumSet.range(this, last);
   }

@@ -20,8 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
 /**
- * [Internal] Tries the product of the five lists on a storage: the minimum of its {@link TrialPlan}
- * in any case, and then more while the time lasts. Runs once.
+ * [Internal] Runs fault combinations against a storage: first the required minimum of its {@link
+ * TrialPlan}, then more while time remains. An instance runs once.
  */
 public final class FaultEnumeration {
   private final ProxiedEngine engine;

@@ -26,12 +26,12 @@ final class FaultInjector {
     LAND_FIRST
   }
 
-  /** The bytes that have gone one way on a connection since the last went the other. */
+  /** Consecutive bytes sent in one direction on a connection. */
   private record Run(Direction direction, long bytes, long at) {}
 
   final Fate fault;
 
-  /** Completes when the call stands at its fault. */
+  /** Completes when the call is paused at the injection point. */
   final CompletableFuture<Boolean> injected = new CompletableFuture<>();
 
   /** Lets the fault take effect. */
@@ -83,7 +83,7 @@ final class FaultInjector {
     armed = true;
   }
 
-  /** Injects no more, and answers whether it has. */
+  /** Stops injecting, and returns whether the fault was injected. */
   synchronized boolean disarm() {
     armed = false;
     return injectedAt > 0;
@@ -110,7 +110,7 @@ final class FaultInjector {
       return Action.PASS;
     }
     boolean request = direction == Direction.TO_SERVER;
-    if (request && isTheTargetOfItsBytes(connection, bytes)) {
+    if (request && reachesTargetRequest(connection, bytes)) {
       targeted = connection;
     }
     if (begins(connection, direction, bytes)) {
@@ -136,7 +136,7 @@ final class FaultInjector {
   }
 
   /** Counts the bytes of a request, for the two targets that have no exchange's number. */
-  private boolean isTheTargetOfItsBytes(Object connection, int bytes) {
+  private boolean reachesTargetRequest(Object connection, int bytes) {
     Run run = runs.get(connection);
     boolean first = run == null || run.direction() != Direction.TO_SERVER;
     requests += first ? 1 : 0;

@@ -86,8 +86,8 @@ final class FaultProxy implements AutoCloseable {
     return error;
   }
 
-  /** False if the fault has an error, and none fitted the exchange. */
-  boolean hasDoneItsPart() {
+  /** Returns false if the fault requires an error reply and none was sent. */
+  boolean sentErrorIfRequired() {
     return errorSent || injector.fault.aftermath != Fate.Aftermath.ERROR;
   }
 

@@ -11,32 +11,41 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Runs one combination on a fresh registry: the call stands at its exchange while the rest of the
- * world moves, the fault takes effect, the network heals, what was held lands, and the script
- * verifies the outcome.
+ * Runs one combination on a fresh registry. The proxy pauses the call at the chosen exchange while
+ * the interference runs, and applies the fault. It then restores the network and delivers any held
+ * request, and the script verifies the outcome.
  */
 final class FaultTrial {
   /** For how long a waiting feed gets no commit. */
   private static final Duration QUIET = TrialScript.SHORT_TIMEOUT.dividedBy(8);
 
-  /** How a trial went that broke no rule. */
+  /** The result of a trial. {@link Trials} records rule violations separately. */
   enum Result {
-    /** As its combination says. */
+    /** The fault was injected as planned, and all checks passed. */
     INJECTED,
-    /** The call ended before the exchange, as it may on any run. */
+    /**
+     * The fault was not injected, and load was not the cause. Usually the call ended before the
+     * chosen exchange.
+     */
     MISSED,
-    /** The storage did not get into the state. */
+    /** The storage did not reach the start state, so the call was not made. */
     UNPREPARED,
-    /** It went otherwise than planned while the machine was starved. */
+    /**
+     * No check failed, but the trial did not run as planned on an overloaded machine. Another
+     * combination may cover its goals.
+     */
     STARVED,
-    /** It failed in a way that the starved machine may explain, or may not. */
+    /**
+     * A check failed, possibly because the machine was overloaded. This same combination must be
+     * retried.
+     */
     EXCUSED
   }
 
   /**
    * A result, and how many exchanges the call made.
    *
-   * @param why what happened in a trial that the machine has spoiled
+   * @param why the reason to report if the trial was inconclusive
    */
   record Passed(Result result, int exchanges, String why) {
     Passed(Result result, int exchanges) {
@@ -77,7 +86,9 @@ final class FaultTrial {
     }
   }
 
-  /** A storage rightly reports damage when it meets the result of an earlier, untrue answer. */
+  /**
+   * Looks for an earlier wrong answer that explains the reported damage, and returns that if found.
+   */
   private Finding causeOfDamage(Finding damage) {
     try {
       stage.registry.mustBeExplained(stage.near(), TrialScript.LONG_TIMEOUT);
@@ -103,7 +114,7 @@ final class FaultTrial {
     MachineLoad load = MachineLoad.watch();
     Deadline early = Deadline.after(script.timeout().dividedBy(2));
     Part call = restart.isPresent() ? beginAroundARestart(restart.get()) : beginTheCall();
-    // A call that ends so soon has not missed its exchange for want of time.
+    // If the call ended this early, a timeout cannot be why it missed its exchange.
     boolean endedEarly = !early.hasPassed();
     boolean follows = combination.interference().followsTheCall();
     Part other = injector.injected.isDone() && !follows ? start(script::interfere) : Part.NONE;
@@ -133,7 +144,7 @@ final class FaultTrial {
     }
     stage.land();
     other.mustEnd("what happened meanwhile");
-    // Some wait for the call by design: a close, a campaign in vain, an open that needs a lock.
+    // These wait for the call by design: a close, a losing campaign, an open that needs a lock.
     boolean waits =
         combination.interference() == Interference.CLOSED
             || combination.call().isOfAnElection()
@@ -145,7 +156,7 @@ final class FaultTrial {
     boolean asPlanned = injected ? inOrder || waits : endedEarly || counted || cut;
     boolean starved = !asPlanned && load.starvation().isPresent();
     start(script::verify).mustEnd("a call after the fault");
-    Result result = injected && proxy.hasDoneItsPart() ? Result.INJECTED : Result.MISSED;
+    Result result = injected && proxy.sentErrorIfRequired() ? Result.INJECTED : Result.MISSED;
     return starved && injected
         ? new Passed(Result.STARVED, exchanges, "what was to happen meanwhile did not end in time")
         : new Passed(starved ? Result.STARVED : result, exchanges);
@@ -162,7 +173,7 @@ final class FaultTrial {
     return call;
   }
 
-  /** Returns when the call stands at its fault, or has ended. */
+  /** Starts the call, and returns when it is paused at the injection point or has ended. */
   private Part beginTheCall() throws Exception {
     boolean cut = combination.state() == StartState.CONNECTIONS_CUT;
     boolean silent = combination.fault() == Fate.HOST_SILENT;

@@ -22,7 +22,7 @@ final class FaultyLink {
   /** A larger request is sent in several writes, and takes the engine longer. */
   private static final int LARGE_BYTES = 8 << 10;
 
-  /** Both waits of a large request are so many times as long, or load would tear or delay it. */
+  /** Multiplies both waits for a large request, so that load does not split or delay it. */
   private static final int LARGE_FACTOR = 8;
 
   /** How long the answer to a held request is waited for; an engine may have none. */
@@ -106,7 +106,7 @@ final class FaultyLink {
     }
   }
 
-  /** Answers whether this direction goes on. */
+  /** Handles one chunk, and returns whether to keep forwarding in this direction. */
   private boolean carry(Direction direction, byte[] bytes, Socket to) throws IOException {
     if (direction == Direction.TO_SERVER && unanswered.length == 0) {
       unanswered = bytes;
@@ -155,7 +155,7 @@ final class FaultyLink {
       close(client);
       injector.released.join();
       server.getOutputStream().write(whole);
-      // Some engines drop what they have not begun when they see the end of its connection.
+      // Deliver before closing: some engines drop pending requests when the connection closes.
       land(injector);
     } else if (fault.effect == Fate.Effect.TORN) {
       to.getOutputStream().write(bytes, 0, bytes.length / 2);
@@ -166,7 +166,7 @@ final class FaultyLink {
     return false;
   }
 
-  /** Only where a reply would begin: anywhere else the client would take it for data. */
+  /** Sends the error only where a reply would begin; elsewhere the client would read it as data. */
   private void sendError() {
     byte[] request = unanswered;
     try {

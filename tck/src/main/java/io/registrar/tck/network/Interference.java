@@ -3,8 +3,8 @@ package io.registrar.tck.network;
 import java.util.EnumSet;
 
 /**
- * The fifth list: what else happens, either while the call stands at its fault or after it has
- * ended. A held request lands after all of these. In an election, to acquire is to campaign.
+ * A concurrent event that happens while the call is paused at its fault, or after the call. A held
+ * request is delivered after the event. In election trials, acquiring means campaigning.
  */
 enum Interference {
   NOTHING("nothing"),

@@ -37,7 +37,7 @@ record Lanes(ExecutorService threads, Trials trials) {
       lanes.add(() -> drain(first, wanted, trial) && drain(second, wanted, trial));
     }
     together(lanes);
-    // An engine may forget for all its registries at once, which another trial would not expect.
+    // Run these alone, because a compaction may affect all registries of the engine.
     drain(alone, wanted, trial);
     trials.mustHavePassed();
   }

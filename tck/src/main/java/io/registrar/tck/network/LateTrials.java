@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Finds the hangs among the trials that fail on a starved machine, and are repeated. Thread-safe.
- */
+/** Distinguishes real hangs from delays in trials that repeatedly fail under load. Thread-safe. */
 final class LateTrials {
   private final Control control;
   private final Map<Combination, HangEvidence> evidence = new ConcurrentHashMap<>();

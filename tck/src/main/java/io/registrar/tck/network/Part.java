@@ -13,12 +13,12 @@ import java.util.concurrent.TimeoutException;
 record Part(CompletableFuture<?> end) {
   static final Part NONE = new Part(CompletableFuture.completedFuture(true));
 
-  /** After this, a call that has not ended never will. */
+  /** A call that takes longer than this is considered hung. */
   private static final Duration FOR_EVER = TrialScript.LONG_TIMEOUT.multipliedBy(4);
 
   private static final int SLICES = 80;
 
-  /** A slice of the wait on a starved machine counts for this much less. */
+  /** Time spent waiting on an overloaded machine is divided by this factor. */
   private static final int DISCOUNT = 4;
 
   interface Body {
@@ -54,7 +54,7 @@ record Part(CompletableFuture<?> end) {
     }
   }
 
-  /** Load prolongs this wait and does not excuse it, so a call that hangs fails on any machine. */
+  /** Waits for completion. Load extends the wait only up to a limit, so a hang always fails. */
   void mustEnd(String what) throws Exception {
     for (int left = SLICES * DISCOUNT; left > 0; ) {
       MachineLoad load = MachineLoad.watch();

@@ -3,9 +3,8 @@ package io.registrar.tck.network;
 import io.registrar.tck.history.BatchKind;
 
 /**
- * A race is a combination that shows a known kind of mistake which its neighbours hide: one
- * exchange of a call meets the event that is most likely to harm it. A sample would seldom find
- * these, so every test tries all of its races.
+ * Selects the combinations that expose known race conditions: each pairs one exchange of a call
+ * with the event most likely to break it. Sampling would seldom pick them, so they always run.
  */
 final class Races {
   private Races() {}
@@ -71,8 +70,8 @@ final class Races {
   }
 
   /**
-   * Every call follows a restart, and goes on at an engine that has forgotten its first exchange. A
-   * commit also loses each of its replies to a restart.
+   * Selects the restart races: a restart before each call, at its first exchange, and in place of
+   * each reply to a commit.
    */
   private static boolean withARestart(Combination it) {
     return it.state() == StartState.RESTARTED

@@ -53,7 +53,7 @@ final class RecordScript implements TrialScript {
       stage.far();
     }
     if (combination.restartsTheEngine() && call != SpiCall.OPEN) {
-      // The storage now relies on whatever it loads into the engine at the first use of a call.
+      // Make every call once, so that the restart discards whatever the storage loads on first use.
       EveryCall.mustSucceed(registry, stage.far(), LONG_TIMEOUT);
     }
     if (call == SpiCall.FIRST_ACQUIRE) {
@@ -102,7 +102,10 @@ final class RecordScript implements TrialScript {
     }
   }
 
-  /** What a disturbed commit leaves for feeds may be wrong, although its records are right. */
+  /**
+   * Opens an extra feed, since a faulted commit may store correct records but publish wrong
+   * changes.
+   */
   private void prepareBystander(Storage near) {
     if (near.capabilities().contains(Capability.CHANGES)) {
       bystander =
@@ -255,7 +258,7 @@ final class RecordScript implements TrialScript {
       writers.tryAll(combination.exchange().number());
     }
     if (call == SpiCall.OPEN) {
-      // What a disturbed open has left half made may still be good enough to read.
+      // Test a write too, since a half-initialized registry may still be readable.
       writers.lead(far, Floor.NONE).commit(BatchKind.SMALL, LONG_TIMEOUT);
     }
     ObservedFeed fresh = null;
@@ -279,13 +282,13 @@ final class RecordScript implements TrialScript {
     registry.mustBeExplained(stage.near(), LONG_TIMEOUT);
   }
 
-  /** Comes before the next commit, which would wake a feed that has slept through the last. */
+  /** Checks that the feed catches up before another commit can hide a missed notification. */
   private void mustWakeUp(ObservedFeed follower) {
     try {
       mustKeepUp(follower);
     } catch (AssertionError failure) {
       if (TooLate.explains(failure)) {
-        // Load may excuse silence, but not the gap that another commit shows if a change was lost.
+        // Load may explain a late event, but not a lost one. Commit again to reveal any gap.
         writers.commitNear(BatchKind.SMALL);
         follower.follow(writers.committed(), LONG_TIMEOUT);
         registry.mustBeExplained(stage.near(), LONG_TIMEOUT);

@@ -28,7 +28,7 @@ final class SharedRestart {
             } catch (Exception e) {
               failure = e;
             } catch (AssertionError e) {
-              // The other trials would wait for ever if it left this method.
+              // Record the failure, because throwing here would block the other trials for ever.
               failure = new IllegalStateException(e);
             }
             return parties == 0;

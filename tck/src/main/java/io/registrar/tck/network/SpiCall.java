@@ -4,7 +4,7 @@ import io.registrar.tck.history.BatchKind;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** [Internal] The first list: the calls that reach the engine. */
+/** [Internal] The SPI calls that reach the engine, into which faults are injected. */
 public enum SpiCall {
   OPEN("an open"),
   SESSION_CLOSE("the close of a session"),
@@ -38,7 +38,7 @@ public enum SpiCall {
     this.words = words;
   }
 
-  /** This call, the last, and those between them in the list. */
+  /** Returns the calls from this one to {@code last}, inclusive. */
   public Set<SpiCall> to(SpiCall last) {
     return EnumSet.range(this, last);
   }

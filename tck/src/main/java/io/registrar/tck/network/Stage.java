@@ -29,7 +29,7 @@ final class Stage implements AutoCloseable {
   private final ProxiedEngine engine;
   private final StorageTarget target;
 
-  /** Stands before the other, and makes a commit's outcome unknown before the call. */
+  /** A second proxy in front of the main one, used in set-up to make a commit's outcome unknown. */
   private final @Nullable FaultProxy doubtProxy;
 
   private volatile @Nullable CutOffLeader cutOffLeader;
@@ -80,7 +80,7 @@ final class Stage implements AutoCloseable {
     }
   }
 
-  /** Has a session of the far storage commit into an outage; answers whether that has ended it. */
+  /** Injects an outage into a commit of the far storage; returns whether that ended the session. */
   boolean leaveInDoubt(ObservedSession session, BatchKind size) {
     boolean injected = false;
     if (doubtProxy != null) {

@@ -3,7 +3,7 @@ package io.registrar.tck.network;
 import io.registrar.tck.history.BatchKind;
 import java.util.EnumSet;
 
-/** The second list: the state in which a call finds its storage. */
+/** The state of the storage when the call under test begins. */
 enum StartState {
   USUAL("as usual"),
   NEVER_OPENED("nobody has opened the registry before"),
@@ -71,8 +71,8 @@ enum StartState {
   }
 
   /**
-   * The state in which the call's exchanges are counted for this one. It is another state if the
-   * call does the same work there, because counting takes a trial.
+   * Returns the state whose exchange count this one uses. States in which the call does the same
+   * work share a count, because counting costs a trial.
    */
   StartState countedAs(SpiCall call) {
     if (followsALeader()) {

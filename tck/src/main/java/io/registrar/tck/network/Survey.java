@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Counts the exchanges of a call by making it, and so finds its part of the product.
+ * Runs a call to count its exchanges, and lists the combinations to try for it.
  *
  * @param most how many exchanges of a call are taken; of those after a fault, half as many
  */
@@ -88,7 +88,7 @@ record Survey(Trials trials, Set<StartState> states, Set<Fate> faults, long seed
   }
 
   private int count(Combination withoutFault) {
-    // A call that ran out of time before its first exchange would drop out of the product.
+    // Retry under load: a timeout before the first exchange would leave the call untested.
     String why = "";
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Passed passed = trials.attempt(withoutFault);

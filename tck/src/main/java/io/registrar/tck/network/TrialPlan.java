@@ -17,16 +17,17 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Chooses the trials of one test. Each trial covers some goals. The goals of the minimum are every
- * call, state, fault and interference, and every one of the {@link Races}; a test counts only if it
- * covers them all. While time is left, pairs and then triples of the lists follow. Thread-safe.
+ * Chooses the trials of one test. The required minimum covers every call, state, fault and
+ * interference once, and all {@link Races}. Remaining time goes to pairs and then triples of these
+ * parameters. A trial is inconclusive if its result is {@link Result#STARVED} or {@link
+ * Result#EXCUSED}. Thread-safe.
  */
 final class TrialPlan {
-  /** After so many misses on a calm machine, the call is taken not to have that exchange. */
+  /** An exchange is ruled out after this many misses that load does not explain. */
   private static final int MISSES = 2;
 
-  /** After so many rounds in which the machine spoiled every trial, the test gives up. */
-  private static final int SPOILED_ROUNDS = 8;
+  /** The test gives up after this many rounds without progress. */
+  private static final int MAX_INCONCLUSIVE_ROUNDS = 8;
 
   /** A combination has one item each of the calls, states, faults and interferences. */
   private static final int ITEMS = 4;
@@ -54,11 +55,11 @@ final class TrialPlan {
   private final Set<Object> covered = new HashSet<>();
   private final Set<Combination> done = new HashSet<>();
 
-  /** These must be repeated themselves, or load would hide a storage that is late. */
+  /** The {@code EXCUSED} trials. Each must be retried, or load could hide a slow storage. */
   private final Set<Combination> failedUnderLoad = new HashSet<>();
 
-  private final Map<Combination, String> spoiledBy = new HashMap<>();
-  private final Set<Combination> missed = new HashSet<>();
+  private final Map<Combination, String> reasons = new HashMap<>();
+  private final Set<Combination> notCompleted = new HashSet<>();
   private final Map<Object, Integer> misses = new HashMap<>();
 
   /** Makes these trials, and records their results in the plan. */
@@ -74,36 +75,36 @@ final class TrialPlan {
   }
 
   /**
-   * Repeats rounds until the minimum is covered. Misses on a calm machine do not use up the rounds,
-   * because they rule out exchanges, of which there are only so many.
+   * Runs rounds until the minimum is covered. A miss that load does not explain counts as progress,
+   * because it helps to rule out one of a finite number of exchanges.
    *
    * @throws MachineTooBusy if the rounds are used up
    */
   void reachMinimum(Round round) throws Exception {
-    int spoiled = 0;
+    int inconclusiveRounds = 0;
     for (var missing = missingFromMinimum(); !missing.isEmpty(); missing = missingFromMinimum()) {
-      if (spoiled == SPOILED_ROUNDS) {
+      if (inconclusiveRounds == MAX_INCONCLUSIVE_ROUNDS) {
         throw new MachineTooBusy(
             String.format(
                 Locale.ROOT,
                 "%,d trials reached their exchange and passed, and %,d could not be judged in %d rounds, such as %s; repeat the test",
                 doneCount(),
                 missing.size(),
-                SPOILED_ROUNDS,
-                whatSpoiled(missing)));
+                MAX_INCONCLUSIVE_ROUNDS,
+                describeInconclusive(missing)));
       }
       int before = progress();
       round.attempt(missing);
-      spoiled += progress() == before ? 1 : 0;
+      inconclusiveRounds += progress() == before ? 1 : 0;
     }
   }
 
   /** A few trials that would cover what the minimum still lacks; none once it is reached. */
   synchronized List<Combination> missingFromMinimum() {
-    if (!missed.isEmpty()) {
+    if (!notCompleted.isEmpty()) {
       // An early exchange is hard to miss.
       candidates.sort(
-          Comparator.<Combination, Boolean>comparing(missed::contains)
+          Comparator.<Combination, Boolean>comparing(notCompleted::contains)
               .thenComparing(it -> it.exchange().number())
               .thenComparing(it -> it.fault().cutsOff()));
     }
@@ -150,9 +151,9 @@ final class TrialPlan {
   synchronized void record(Combination it, Passed passed) {
     boolean failedBefore = passed.result() == Result.STARVED && failedUnderLoad.contains(it);
     if (failedBefore) {
-      return; // a spoiled repeat does not clear it
+      return; // a starved retry does not clear the earlier failure
     }
-    spoiledBy.put(it, passed.why());
+    reasons.put(it, passed.why());
     if (passed.result() == Result.EXCUSED) {
       failedUnderLoad.add(it);
       return;
@@ -167,7 +168,7 @@ final class TrialPlan {
       // That state is a fault by itself, and a call may spend all its time on connecting again.
       covered.add(it.state());
     }
-    missed.add(it);
+    notCompleted.add(it);
     if (passed.result() != Result.STARVED) {
       // Background traffic may have added exchanges to the count that do not come again.
       Object place = passed.exchanges() == 0 ? callInState(it) : exchangeOf(it);
@@ -178,11 +179,11 @@ final class TrialPlan {
     }
   }
 
-  /** A trial that failed says more than one that was not carried out. */
-  private synchronized String whatSpoiled(List<Combination> missing) {
+  /** Describes one inconclusive trial, preferring one that failed under load. */
+  private synchronized String describeInconclusive(List<Combination> missing) {
     Combination it =
         missing.stream().filter(failedUnderLoad::contains).findFirst().orElse(missing.get(0));
-    return it + ": " + spoiledBy.getOrDefault(it, "it was not tried");
+    return it + ": " + reasons.getOrDefault(it, "it was not tried");
   }
 
   private synchronized int progress() {
@@ -193,7 +194,9 @@ final class TrialPlan {
     return List.of(it.call(), it.state(), it.fault(), it.interference());
   }
 
-  /** An unusual state takes seconds to prepare, and an engine forgets for one trial at a time. */
+  /**
+   * Returns whether the trial repeats an unusual start state or a compaction, which are both slow.
+   */
   private static boolean repeatsASlowItem(Combination it, Set<Object> planned) {
     return (it.state() != StartState.USUAL && planned.contains(it.state()))
         || (it.interference() == Interference.FORGETS && planned.contains(it.interference()));

@@ -3,7 +3,7 @@ package io.registrar.tck.network;
 import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 
-/** What the clients do in a {@link FaultTrial}; the network is the trial's business. */
+/** The clients' actions in a {@link FaultTrial}. The trial itself controls the network. */
 interface TrialScript {
   /** The timeout of a call on a healthy connection. */
   Duration LONG_TIMEOUT = Deadline.scaled(Duration.ofSeconds(20));
@@ -20,15 +20,15 @@ interface TrialScript {
   /** Makes the call into which the fault is injected. */
   void call() throws Exception;
 
-  /** Brings about what a waiting call waits for. */
+  /** Triggers the event that a blocked call is waiting for. */
   default void endTheWait() {}
 
-  /** Does what happens meanwhile; the call may be in flight. */
+  /** Runs the {@link Interference}; the call may be in flight. */
   void interfere() throws Exception;
 
-  /** How long the call stands at its fault at most, while {@link #interfere} has not ended. */
+  /** Returns how long the call may stay paused while {@link #interfere} runs. */
   Duration longestPause();
 
-  /** Lets everybody go on, now that the network is whole, and fails if a rule was broken. */
+  /** Runs the clients again on the restored network, and fails if a rule was broken. */
   void verify() throws Exception;
 }

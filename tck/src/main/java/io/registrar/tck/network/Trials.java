@@ -128,7 +128,7 @@ final class Trials {
       return engine.untouched().get();
     }
     String name = engine.target().registry().text();
-    // The end of a name is what tells it from its neighbours.
+    // Keep the end of the name, which is the unique part.
     String stem = name.substring(Math.max(0, name.length() - 54));
     return engine.target().named(stem + "-" + registries.incrementAndGet());
   }

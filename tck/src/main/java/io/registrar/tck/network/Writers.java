@@ -74,8 +74,8 @@ final class Writers {
   }
 
   /**
-   * Has every session commit and confirm once more. Those that know of their end come first and are
-   * closed, before another's commit could hide what that does.
+   * Has every session commit and confirm once more. Ended sessions go first and are closed, so that
+   * another session's commit cannot hide their effects.
    *
    * @param turn decides which of the two calls is the first to meet a fence
    */

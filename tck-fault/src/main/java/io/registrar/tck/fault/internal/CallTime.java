@@ -11,8 +11,10 @@ import java.util.Locale;
  */
 public record CallTime(String call, Duration limit, Duration took, Duration stoodStill)
     implements Serializable {
-  /** The call's threads, and the engine's, may each have waited for as long as the probe did. */
-  private static final int FAR_MORE = 4;
+  /**
+   * Multiplies the probe's stall, since several client and engine threads may each stall that long.
+   */
+  private static final int STALL_FACTOR = 4;
 
   public boolean isOverTwiceItsLimit() {
     return took.compareTo(limit.multipliedBy(2)) > 0;
@@ -27,7 +29,7 @@ public record CallTime(String call, Duration limit, Duration took, Duration stoo
   boolean isBeyondLoad(Duration withoutFault) {
     // A call that uses up its time ends a little after its limit.
     boolean inTime = withoutFault.compareTo(limit.plus(limit.dividedBy(2))) <= 0;
-    Duration explained = limit.plus(withoutFault).plus(stoodStill.multipliedBy(FAR_MORE));
+    Duration explained = limit.plus(withoutFault).plus(stoodStill.multipliedBy(STALL_FACTOR));
     return isOverTwiceItsLimit() && inTime && took.compareTo(explained) > 0;
   }
 

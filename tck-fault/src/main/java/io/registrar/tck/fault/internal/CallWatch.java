@@ -8,6 +8,6 @@ public interface CallWatch {
   /** The timing of the call, which has just ended. */
   CallTime timeOf(String call, Duration limit);
 
-  /** How the machine has starved its threads since, within the last minute; empty if it has not. */
+  /** Describes any CPU starvation since the call began, looking back one minute at most. */
   Optional<String> starvation();
 }

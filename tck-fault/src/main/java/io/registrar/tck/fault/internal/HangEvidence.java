@@ -8,13 +8,13 @@ import java.util.Optional;
 
 /** [Internal] Tells a call that hangs at one fault from one that load delays. Thread-safe. */
 public final class HangEvidence {
-  /** A disk or an engine may stall unseen by the probe, but not at one fault so often in a row. */
+  /** Consecutive late calls that prove a hang. Fewer could be disk or engine stalls. */
   private static final int IN_A_ROW = 3;
 
   private final List<String> row = new ArrayList<>();
 
   /**
-   * Adds a late call. One that load may explain ends the row.
+   * Records a late call. If load may explain it, the count of consecutive late calls is reset.
    *
    * @param withoutFault how long the same call took without the fault, just afterwards
    * @return the proof in words, once there is one
@@ -33,7 +33,7 @@ public final class HangEvidence {
                 + String.join("\n      ", row));
   }
 
-  /** Ends the row. */
+  /** Resets the count of consecutive late calls. */
   public synchronized void clear() {
     row.clear();
   }

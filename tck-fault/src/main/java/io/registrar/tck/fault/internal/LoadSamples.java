@@ -39,7 +39,7 @@ final class LoadSamples {
     samples.removeIf(sample -> now - sample.at() > KEPT_NANOS);
   }
 
-  /** For how long the probe has stood still since it began, a stall that still lasts included. */
+  /** Returns the probe's total stall time, including a stall in progress. */
   synchronized long lostUntil(long now) {
     return lostSoFar + lateAt(now);
   }

@@ -47,7 +47,9 @@ public final class TooLate extends AssertionError {
     }
   }
 
-  /** The failure of another process, of which only its words are known. */
+  /**
+   * Converts another process's error message to a failure: {@code TooLate} if it names a timeout.
+   */
   public static AssertionError orWorse(String words) {
     return NAMES.matcher(words).find() ? new TooLate(words) : new AssertionError(words);
   }
