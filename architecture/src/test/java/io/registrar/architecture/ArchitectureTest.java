@@ -146,7 +146,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule noCycles = slices().assignedFrom(new Rooms()).should().beFreeOfCycles();
 
-  /** The packages below {@code io.registrar}, and each of those below its {@code internal}. */
+  /** Makes a slice of each package directly below {@code io.registrar} or its {@code internal}. */
   private static final class Rooms implements SliceAssignment {
     private static final Pattern ROOM = Pattern.compile("io\\.registrar\\.((internal\\.)?\\w+)");
 
@@ -162,11 +162,9 @@ class ArchitectureTest {
     }
   }
 
-  /**
-   * They use the promised values and exceptions, but not the classes that stand in front of them.
-   */
+  /** Internal packages may use the public value types and exceptions, but not the facades. */
   @ArchTest
-  static final ArchRule theRoomsDoNotKnowTheirDoors =
+  static final ArchRule internalPackagesDoNotUseTheFacades =
       noClasses()
           .that()
           .resideInAPackage("io.registrar.internal..")
@@ -295,9 +293,9 @@ class ArchitectureTest {
         .allMatch(name -> classes.containPackage("io.registrar." + name));
   }
 
-  /** Both {@code Deadline} classes are promised; the kit's is built on the other. */
+  /** Class names are unique, except for the two {@code Deadline} classes, both public API. */
   @ArchTest
-  static void aNameMeansOneThing(JavaClasses classes) {
+  static void classNamesAreUnique(JavaClasses classes) {
     assertThat(
             classes.stream()
                 .filter(JavaClass::isTopLevelClass)

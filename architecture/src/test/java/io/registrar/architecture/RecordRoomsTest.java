@@ -9,7 +9,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The packages below {@code io.registrar.record} serve it alone, and know nothing of it. */
+/** Only {@code io.registrar.record} uses its subpackages, and they do not depend on it. */
 @AnalyzeClasses(
     packages = "io.registrar",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})

@@ -152,7 +152,7 @@ class ReplicatedLogTest {
   @Test
   void closeUnblocksWaitingWriters() throws Exception {
     LogOptions alone = LogOptions.alone(root.resolve("log"));
-    // Two that it is to begin with are never there.
+    // The other two initial members are never started.
     InetSocketAddress any = InetSocketAddress.createUnresolved("127.0.0.1", 0);
     LogOptions one =
         new LogOptions(

@@ -2,7 +2,7 @@ package io.registrar.tck;
 
 import org.junit.jupiter.api.Tag;
 
-/** The ordinary build has one whose other calls are so, too. */
+/** The ordinary build runs {@link AFifthOfCallsIsUnavailableTckTest}, which also fails commits. */
 @Tag("full")
 class AFifthOfCommitsIsUnavailableTckTest extends OddTck {
   AFifthOfCommitsIsUnavailableTckTest() {

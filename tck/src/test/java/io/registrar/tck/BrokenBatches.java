@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** What hurried authors get wrong with large batches and odd bytes. */
+/** Storages that mishandle large batches, deletes, or unusual keys and values. */
 final class BrokenBatches {
   private static final int PACKET_KEYS = 1_000;
 
@@ -103,11 +103,9 @@ final class BrokenBatches {
     }
   }
 
-  /** A delete is a mark with the time, and of what has the same time the mark wins. */
+  /** Deletes write timestamped tombstones, which wrongly win over a put in the same clock tick. */
   public static class OrdersDeletesByTheClock extends PlainStorage {
-    /**
-     * As coarse as the clocks of some systems, and coarser than this storage's commits are slow.
-     */
+    /** The clock's resolution is coarse enough for several commits to share a tick. */
     private static final long TICK_MILLIS = 50;
 
     private final Map<RecordKey, Long> marks = new HashMap<>();
@@ -124,7 +122,7 @@ final class BrokenBatches {
     }
   }
 
-  /** What was deleted is hidden at once, and taken out later, whatever stands there by then. */
+  /** A delayed clean-up removes each deleted key, even if it has been put again since. */
   public static class SweepsLater extends PlainStorage {
     private static final long LATER_NANOS = 60_000_000;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** The tests of a cell can fail. */
+/** Checks that {@link ElectionCellTck} rejects an incorrect cell. */
 class BrokenCellsTest {
   @Test
   void aWriteMadeOfAReadAndAWriteIsRejected() {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** Storages that tell their changes, each with a single step of it broken. */
+/** Storages whose change feeds each have one bug. */
 final class BrokenChanges {
   private static final int ONE_IN = 7;
 
@@ -49,7 +49,7 @@ final class BrokenChanges {
   }
 
   public static class TellsBeforeItIsDurable extends FollowedPlainStorage {
-    private static final long UNTIL_IT_IS_WRITTEN_NANOS = 20_000_000;
+    private static final long WRITE_DELAY_NANOS = 20_000_000;
 
     @Override
     protected long commit(PlainSession by, Batch batch) throws StorageException {
@@ -59,7 +59,7 @@ final class BrokenChanges {
         version++;
         keep(new ChangeEvent.Committed(version, by.epoch(), copy(batch)));
       }
-      LockSupport.parkNanos(UNTIL_IT_IS_WRITTEN_NANOS);
+      LockSupport.parkNanos(WRITE_DELAY_NANOS);
       synchronized (this) {
         version--;
         return super.commit(by, batch);
@@ -68,7 +68,7 @@ final class BrokenChanges {
 
     @Override
     protected void tell(ChangeEvent.Committed commit) {
-      // They know already.
+      // commit() has already published the event.
     }
   }
 
@@ -81,7 +81,7 @@ final class BrokenChanges {
 
     @Override
     protected void tell(ChangeEvent.Committed commit) {
-      // They know already.
+      // commit() has already published the event.
     }
   }
 

@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Storages behind a connection, each with a single step broken when it is cut. */
+/** Remote storages that each have one bug, which shows when the connection fails. */
 final class BrokenConnections {
   private BrokenConnections() {}
 
-  /** A lost answer is told as a failure, whatever became of the write. */
+  /** Reports a commit as failed when its reply is lost, although it may have taken effect. */
   public static class CallsALostAnswerAFailure extends RemotePlainStorageProvider {
     @Override
     protected PlainStorage storage() {
@@ -27,7 +27,7 @@ final class BrokenConnections {
     }
   }
 
-  /** A lost answer is taken for a fence, as if another's write stood there. */
+  /** Reports the session as fenced when a commit's reply is lost. */
   public static class TakesALostAnswerForAFence extends RemotePlainStorageProvider {
     @Override
     protected PlainStorage storage() {
@@ -44,7 +44,7 @@ final class BrokenConnections {
     }
   }
 
-  /** The epoch is read and compared here, and the write goes out without a condition. */
+  /** Checks the epoch on the client, and then writes unconditionally. */
   public static class WritesWithoutACondition extends RemotePlainStorageProvider {
     @Override
     protected long follows(long known) {
@@ -52,7 +52,7 @@ final class BrokenConnections {
     }
   }
 
-  /** What could not be sent is sent with the next commit. */
+  /** Applies a failed batch together with the next commit. */
   public static class SendsTheFailedWithTheNext extends RemotePlainStorageProvider {
     @Override
     protected PlainStorage storage() {
@@ -82,7 +82,7 @@ final class BrokenConnections {
     }
   }
 
-  /** Tries to connect again for far longer than its caller waits. */
+  /** Keeps reconnecting long after the caller's timeout. */
   public static class ConnectsAgainWithoutADeadline extends RemotePlainStorageProvider {
     @Override
     protected PlainStorage storage() {

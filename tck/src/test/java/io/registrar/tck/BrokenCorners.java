@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Storages that are broken only at their limits, beside another registry, or after forgetting. */
+/** Storages that fail only at their limits, with a second registry, or after compaction. */
 final class BrokenCorners {
   private BrokenCorners() {}
 

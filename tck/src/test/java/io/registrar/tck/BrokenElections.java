@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Storages with an election, each with a single step of it broken. */
+/** Storages whose elections each have one bug. */
 final class BrokenElections {
   private BrokenElections() {}
 
-  /** Nobody looks whether there is a leader. */
+  /** Grants leadership without checking for an existing leader. */
   public static class LetsEveryCandidateLead extends ElectingPlainStorage {
     @Override
     protected Optional<Leadership> tryToLead(Candidate candidate) {
@@ -26,7 +26,7 @@ final class BrokenElections {
     }
   }
 
-  /** A leader that has died is the leader still: its note outlives it. */
+  /** Never replaces a dead leader, because the file with its name still exists. */
   public static class KeepsTheDeadAsLeader extends ElectingPlainStorage {
     @Override
     protected Optional<Leadership> tryToLead(Candidate candidate) throws StorageException {
@@ -34,11 +34,10 @@ final class BrokenElections {
     }
   }
 
-  /** A resignation gives nothing back. */
   public static class KeepsTheLeaseOnResigning extends ElectingPlainStorage {
     @Override
     protected void giveBack(OwnerFile lease) {
-      // It is kept.
+      // The lock is deliberately not released.
     }
   }
 
@@ -50,7 +49,7 @@ final class BrokenElections {
 
     @Override
     public void resign() {
-      // There is nothing to give back.
+      // This leadership holds no lock.
     }
   }
 }

@@ -21,13 +21,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What hurried authors leave behind where a commit has failed, or may have. */
+/** Storages that mishandle a commit that failed or whose outcome is unknown. */
 final class BrokenErrors {
   private static final String LOST = "the answer to the commit was lost";
 
   private BrokenErrors() {}
 
-  /** What the disk had no room for goes with the next commit. */
+  /** Applies a batch whose disk write failed together with the next commit. */
   public static class WritesTheFailedWithTheNext extends PlainStorage {
     private @Nullable Batch failed;
 
@@ -52,7 +52,7 @@ final class BrokenErrors {
     }
   }
 
-  /** What was put is taken back when it cannot be written, and what was deleted stays away. */
+  /** A failed commit rolls back its puts, but not its deletes. */
   public static class TakesBackPutsAlone extends PlainStorage {
     @Override
     protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
@@ -67,7 +67,7 @@ final class BrokenErrors {
     }
   }
 
-  /** Its condition is the version, and an acquire leaves that as it is. */
+  /** A delayed commit checks only the version, so it can take effect after a new acquire. */
   public static class LandsWhereNobodyCommits extends OddStorages.EveryFifth {
     private static final long LATER_MILLIS = 150;
     private static final ScheduledExecutorService NETWORK =
@@ -94,7 +94,7 @@ final class BrokenErrors {
     }
   }
 
-  /** What was in doubt stands in a journal, which is played at the next opening. */
+  /** Journals a commit of unknown outcome, and replays it when the storage is next opened. */
   public static class PlaysWhatWasInDoubt extends PlainStorageProvider {
     private static final Map<Path, InDoubt> JOURNALS = new ConcurrentHashMap<>();
 

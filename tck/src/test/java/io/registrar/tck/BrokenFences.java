@@ -18,11 +18,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Fences that hold for the commits that their author had thought of. */
+/** Storages whose fencing fails only in special cases. */
 final class BrokenFences {
   private BrokenFences() {}
 
-  /** "An answer was lost, and the caller tries again": the earlier answer is given once more. */
+  /** Acknowledges a fenced session's commit if it looks like a retry of its last batch. */
   public static class KnowsItsLastBatchAgain extends PlainStorage {
     private final Map<Long, Batch> latest = new HashMap<>();
     private final Map<Long, Long> versions = new HashMap<>();
@@ -46,7 +46,7 @@ final class BrokenFences {
     }
   }
 
-  /** Where no row changes, no condition on a row is ever looked at. */
+  /** Acknowledges a fenced session's commit if it changes no record. */
   public static class AcknowledgesWhatChangesNothing extends PlainStorage {
     @Override
     protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
@@ -65,7 +65,7 @@ final class BrokenFences {
     }
   }
 
-  /** The records are written on the condition of the epoch, and the header beside them. */
+  /** A fenced commit that changes no record still overwrites the header. */
   public static class WritesTheHeaderUnfenced extends PlainStorage {
     @Override
     protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
@@ -84,11 +84,11 @@ final class BrokenFences {
     }
   }
 
-  /** Whoever has just committed is the latest: so it was a moment ago. */
+  /** Confirms a session without checking the store if it committed in the last 250 ms. */
   public static class ConfirmsFromItsLastCommit extends SharedPlainStorage {
-    private static final long A_MOMENT_NANOS = 250_000_000;
+    private static final long CACHE_NANOS = 250_000_000;
 
-    private long committed = System.nanoTime() - A_MOMENT_NANOS;
+    private long committed = System.nanoTime() - CACHE_NANOS;
     private long committer;
 
     @Override
@@ -103,13 +103,13 @@ final class BrokenFences {
     protected synchronized void confirm(PlainSession by) throws StorageException {
       if (by.epoch() != committer
           || epoch != committer
-          || System.nanoTime() - committed > A_MOMENT_NANOS) {
+          || System.nanoTime() - committed > CACHE_NANOS) {
         super.confirm(by);
       }
     }
   }
 
-  /** The column is an INTEGER, and so is what is compared with it. */
+  /** Truncates epochs to 32 bits to compare them, as with an SQL INTEGER column. */
   public static class ComparesEpochsAsInts extends PlainStorage {
     @Override
     protected synchronized void requireLatest(PlainSession by) throws FencedException {
@@ -119,7 +119,7 @@ final class BrokenFences {
     }
   }
 
-  /** The head is JSON, whose numbers are doubles. */
+  /** Loses precision by comparing epochs as doubles, as with JSON numbers. */
   public static class ComparesEpochsAsDoubles extends PlainStorage {
     @Override
     protected synchronized void requireLatest(PlainSession by) throws FencedException {
@@ -129,7 +129,7 @@ final class BrokenFences {
     }
   }
 
-  /** What was read last is given again while the version, as an int, is the same. */
+  /** Caches reads by the low 32 bits of the version. */
   public static class KnowsStatesByAnInt extends PlainStorage {
     private TreeMap<RecordKey, byte[]> known = new TreeMap<>();
     private int knownVersion;
@@ -145,7 +145,7 @@ final class BrokenFences {
     }
   }
 
-  /** "Who has written nothing was never there": closing such a storage takes its epoch back. */
+  /** On close, restores the previous epoch if the latest session committed nothing. */
   public static class GivesAnUnusedEpochBack extends SharedPlainStorage {
     private long before;
     private long unused;
@@ -179,7 +179,7 @@ final class BrokenFences {
     }
   }
 
-  /** The term ends with the storage that was closed in order, and the next one has its number. */
+  /** A clean close rolls the epoch back, so the next session reuses it. */
   public static class EndsItsTermOnClosing extends PlainStorage {
     private long found;
     private boolean open = true;

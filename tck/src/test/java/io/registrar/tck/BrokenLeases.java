@@ -24,7 +24,7 @@ final class BrokenLeases {
     }
   }
 
-  /** The lease ends, honestly, after its first period. */
+  /** Never extends the lease, and correctly reports its loss after the first period. */
   public static class GivesUpInsteadOfRenewing extends LeasedPlainStorageProvider {
     @Override
     protected Election election(PlainStore store) {
@@ -37,7 +37,7 @@ final class BrokenLeases {
     }
   }
 
-  /** A deposal does not compare the identity. */
+  /** Deposes the current leader even if the caller named a different one. */
   public static class DeposesWhoeverLeads extends LeasedPlainStorageProvider {
     @Override
     protected Election election(PlainStore store) {
@@ -50,7 +50,7 @@ final class BrokenLeases {
     }
   }
 
-  /** A deposal compares the term alone. */
+  /** Deposes a leader that has renewed its lease meanwhile, because it compares only the term. */
   public static class DeposesDespiteRenewals extends LeasedPlainStorageProvider {
     @Override
     protected Election election(PlainStore store) {
@@ -63,7 +63,7 @@ final class BrokenLeases {
     }
   }
 
-  /** The release names the candidate, and not the term. */
+  /** Releases by candidate instead of by term, so it can release that candidate's later lease. */
   public static class ReleasesByName extends LeasedPlainStorageProvider {
     @Override
     protected Election election(PlainStore store) {
@@ -76,7 +76,7 @@ final class BrokenLeases {
     }
   }
 
-  /** The first release has no condition. */
+  /** The first release is unconditional, so it can release a successor's lease. */
   public static class ReleasesWhatItHasLost extends LeasedPlainStorageProvider {
     @Override
     protected Election election(PlainStore store) {
@@ -126,7 +126,7 @@ final class BrokenLeases {
     }
   }
 
-  /** Only an answer of the engine ends the lead. */
+  /** Never expires the lease locally, so it keeps leading while the engine is unreachable. */
   public static class LeadsWhileTheEngineIsSilent extends LeasedPlainStorageProvider {
     @Override
     protected Election election(PlainStore store) {
@@ -139,7 +139,7 @@ final class BrokenLeases {
     }
   }
 
-  /** The preference for a successor never ends. */
+  /** A lease reserved for a successor stays reserved for ever. */
   public static class WaitsForItsSuccessorForEver extends LeasedPlainStorageProvider {
     @Override
     protected Election election(PlainStore store) {
@@ -152,7 +152,7 @@ final class BrokenLeases {
     }
   }
 
-  /** An announcement takes a place in the queue. */
+  /** Reserves the lease for a standby that has only announced itself. */
   public static class ReservesForTheAnnounced extends LeasedPlainStorageProvider {
     @Override
     protected Election election(PlainStore store) {

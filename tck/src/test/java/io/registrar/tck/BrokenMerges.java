@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** Storages with merged changes, each with a single step of it broken. */
+/** Storages whose merged change feeds each have one bug. */
 final class BrokenMerges {
   private BrokenMerges() {}
 
@@ -126,7 +126,7 @@ final class BrokenMerges {
 
         @Override
         public void close() {
-          // Left to the storage's close.
+          // The feed wrongly stays open until the storage is closed.
         }
       };
     }

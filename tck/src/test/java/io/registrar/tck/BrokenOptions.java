@@ -93,7 +93,10 @@ final class BrokenOptions {
     }
   }
 
-  /** Has a provider without options: to the kit, any option may name another machine. */
+  /**
+   * Reports the local clock as a remote server's. The provider has no options, because the kit
+   * assumes that any option may name another machine.
+   */
   public static class TellsItsOwnClock extends PlainStorageProvider {
     @Override
     protected PlainStorage storage() {

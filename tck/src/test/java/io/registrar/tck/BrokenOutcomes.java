@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 
-/** What hurried authors get wrong with versions, the fence's state, and what a caller is told. */
+/** Storages with bugs in versions, fencing, timeouts or reported outcomes. */
 final class BrokenOutcomes {
   private BrokenOutcomes() {}
 
@@ -108,7 +108,10 @@ final class BrokenOutcomes {
     }
   }
 
-  /** Nobody: for three times the longest pause that commits have made beside a read so far. */
+  /**
+   * Starves reads under load: a read waits until commits pause for three times the longest gap seen
+   * during any read so far.
+   */
   public static class ReadsUntilNobodyCommits extends PlainStorage {
     private static final long LEAST_PAUSE_NANOS = 10_000_000;
 
@@ -148,11 +151,11 @@ final class BrokenOutcomes {
 
     @Override
     protected void end(PlainSession inDoubt, CommitUnknownException after) {
-      // "Perhaps the next one is answered."
+      // The session wrongly stays usable.
     }
   }
 
-  /** It lands when the next session has read its snapshot. */
+  /** Applies a commit of unknown outcome after the next session has taken its snapshot. */
   public static class LandsAfterTheFence extends OddStorages.EveryFifth {
     private Batch late;
 

@@ -107,7 +107,7 @@ final class BrokenPages {
     }
   }
 
-  /** Only the request for the first page names the revision. */
+  /** Reads only the first page at a fixed revision, so later pages see concurrent deletes. */
   public static class PinsOnlyTheFirstPage extends PlainStorage {
     private final List<TreeMap<RecordKey, byte[]>> listings = new ArrayList<>();
 
@@ -138,7 +138,7 @@ final class BrokenPages {
     }
   }
 
-  /** What a listing makes of all records, which are in key order. */
+  /** Maps all records, in key order, to those that a faulty listing returns. */
   interface Listing {
     List<StoredRecord> of(List<StoredRecord> all);
   }

@@ -17,10 +17,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/**
- * What hurried authors get wrong with records and reads: each storage is {@link PlainStorage} with
- * one step broken.
- */
+/** Variants of {@link PlainStorage} that each have one bug in storing or reading records. */
 final class BrokenRecords {
   private BrokenRecords() {}
 

@@ -23,7 +23,7 @@ final class BrokenReplays {
     return new ChangeEvent.Committed(commit.version(), commit.epoch(), batch.build());
   }
 
-  /** Tells every commit with other contents. */
+  /** A storage whose feed rewrites each commit's batch with {@link #fill}. */
   private abstract static class Rebuilding extends FollowedPlainStorage {
     abstract void fill(Batch was, Batch.Builder is);
 
@@ -33,7 +33,7 @@ final class BrokenReplays {
     }
   }
 
-  /** Only the latest commit is told with its deletes. */
+  /** The feed omits the deletes of every commit but the latest. */
   public static class CatchesUpWithoutDeletes extends FollowedPlainStorage {
     @Override
     protected synchronized Optional<ChangeEvent> after(long told) {
@@ -48,7 +48,7 @@ final class BrokenReplays {
     }
   }
 
-  /** The history holds keys; their values are looked up when it is read. */
+  /** The feed returns each key's current value instead of the value that was committed. */
   public static class JoinsWithTheCurrentValues extends Rebuilding {
     @Override
     void fill(Batch was, Batch.Builder is) {
@@ -57,7 +57,7 @@ final class BrokenReplays {
     }
   }
 
-  /** The rows of a commit are read with a limit of 1,000. */
+  /** The feed returns only the first 1,000 deletes of a commit. */
   public static class TellsAPageOfACommit extends Rebuilding {
     @Override
     void fill(Batch was, Batch.Builder is) {
@@ -66,7 +66,7 @@ final class BrokenReplays {
     }
   }
 
-  /** An empty value is the mark of a delete. */
+  /** The feed reports a put of an empty value as a delete. */
   public static class TellsEmptyAsDeleted extends Rebuilding {
     @Override
     void fill(Batch was, Batch.Builder is) {
@@ -83,7 +83,7 @@ final class BrokenReplays {
     }
   }
 
-  /** The history has no column for the epoch. */
+  /** The feed labels old commits with the current epoch. */
   public static class CatchesUpWithTheCurrentEpoch extends FollowedPlainStorage {
     @Override
     protected synchronized Optional<ChangeEvent> after(long told) {
@@ -109,7 +109,7 @@ final class BrokenReplays {
     }
   }
 
-  /** A commit is published, and then finds that its time has run out. */
+  /** Publishes a commit to the feed, and then fails it with a timeout. */
   public static class TellsWhatTimedOut extends FollowedPlainStorage {
     @Override
     protected synchronized long commit(PlainSession by, Duration timeout, Batch batch)
@@ -122,7 +122,7 @@ final class BrokenReplays {
     }
   }
 
-  /** A commit is published in a finally block of the write. */
+  /** Publishes a commit to the feed even if its disk write failed. */
   public static class TellsWhatTheDiskRefused extends FollowedPlainStorage {
     @Override
     protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {

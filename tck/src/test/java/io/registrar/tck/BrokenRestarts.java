@@ -36,7 +36,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32;
 
-/** What hurried authors get wrong between one opening and the next, and with damaged bytes. */
+/** Storages with bugs in closing, reopening or handling corrupt files. */
 final class BrokenRestarts {
   private BrokenRestarts() {}
 
@@ -97,7 +97,7 @@ final class BrokenRestarts {
     }
   }
 
-  /** Several processes have the files, and each believes to be alone. */
+  /** Shares its files between processes, but assumes exclusive access. */
   public static class TakesNoLock extends SharedPlainStorageProvider {
     @Override
     protected PlainStorage storage() {
@@ -197,7 +197,7 @@ final class BrokenRestarts {
     }
   }
 
-  /** Records are made at the first use of what was read, and their checksum comes after them. */
+  /** Parses records on first use, before it verifies their checksum. */
   public static class MakesRecordsBeforeItChecks extends PlainStorageProvider {
     private static final int CHECKSUM_AT = 17;
     private static final int BODY_AT = CHECKSUM_AT + Long.BYTES;
@@ -244,7 +244,7 @@ final class BrokenRestarts {
         }
       }
 
-      /** As if there were no checksum. */
+      /** Parses the corrupt file, bypassing the checksum by recomputing it. */
       private void parse() throws StorageException {
         try {
           ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));

@@ -17,17 +17,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * What hurried authors get wrong with sessions, outcomes and lives: each storage is {@link
- * PlainStorage} with one step broken.
- */
+/** Variants of {@link PlainStorage} with one bug each in sessions, outcomes or life cycle. */
 final class BrokenSessions {
   private BrokenSessions() {}
 
   public static class AcknowledgesBeforeItIsDurable extends PlainStorage {
     @Override
     protected void persist() {
-      // "Written soon": by close.
+      // The write is wrongly deferred until close().
     }
 
     @Override
@@ -57,7 +54,7 @@ final class BrokenSessions {
   public static class LetsTheFencedCommit extends PlainStorage {
     @Override
     protected void requireLatest(PlainSession by) {
-      // Nobody checks.
+      // The epoch check is deliberately missing.
     }
   }
 
@@ -163,7 +160,7 @@ final class BrokenSessions {
   public static class ServesAfterClose extends PlainStorage {
     @Override
     protected void requireOpen() throws ClosedException {
-      // A map is still there.
+      // Calls after close() are wrongly served from memory.
     }
   }
 

@@ -40,7 +40,7 @@ final class BrokenShortcuts {
     }
   }
 
-  /** Has a second way to commit, which is right until overridden. */
+  /** Adds a correct {@code commitShared}, for subclasses to break. */
   private static class TwoWays extends PlainStorage {
     long commitShared(StorageSession by, Batch batch, Duration timeout) throws StorageException {
       return by.commit(batch, timeout);

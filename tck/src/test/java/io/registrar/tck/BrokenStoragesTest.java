@@ -121,7 +121,7 @@ class BrokenStoragesTest {
 
   /** The kit, run by {@link #run} alone. */
   static class KitOfTheBroken extends StorageTck {
-    /** Which storage, for the thread that runs the kit: several are tested beside each other. */
+    /** The storage under test. It is thread-local because several are tested in parallel. */
     static final ThreadLocal<Class<?>> PROVIDER =
         ThreadLocal.withInitial(() -> PlainStorageProvider.class);
 

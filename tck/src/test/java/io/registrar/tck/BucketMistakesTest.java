@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The minimum of the network faults alone finds a mistake in each dimension, and its rule. */
+/** The mandatory network trials suffice to find each mistake and name the rule it breaks. */
 @Tag("slow")
 class BucketMistakesTest {
   private static final String OPENS = "rule_6_2_openingAndClosingAreHarmlessAtEveryExchange";

@@ -19,7 +19,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** The kit's own tests never take a rule that was not run for one that was kept. */
+/** The kit's own tests never count a rule that was not run as passed. */
 class BusyMachineTest {
   private static final AtomicInteger BUSY_COMMITS = new AtomicInteger();
 

@@ -17,9 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A commit that comes late or twice is named as the cause, whichever rule is the first to fail. */
 class CauseOfFailuresTest {
-  /**
-   * After every third commit the one before it is carried out once more, below the same version.
-   */
+  /** After every third commit, reapplies the previous one without changing the version. */
   public static class RepeatsACommit extends PlainStorage {
     private @Nullable Batch before;
     private int commits;
@@ -50,7 +48,7 @@ class CauseOfFailuresTest {
     }
   }
 
-  /** What was acknowledged is there some milliseconds later. */
+  /** A commit becomes visible only some milliseconds after it is acknowledged. */
   public static class CommitsLate extends PlainStorage {
     private static final long LATER_NANOS = 20_000_000;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The election that backends are offered keeps the kit's rules, behind a network. */
+/** The election built on a compare-and-set cell passes the kit's rules over a network. */
 class CellElectionRulesTest {
   @AutoClose private static WireServer server;
 

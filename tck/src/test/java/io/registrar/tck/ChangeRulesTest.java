@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules about changes accept a storage that keeps them; the kill matrix has the broken. */
+/** The change feed rules accept a correct storage. {@link KillMatrix} lists the broken ones. */
 @Tag("slow")
 class ChangeRulesTest {
   @ParameterizedTest

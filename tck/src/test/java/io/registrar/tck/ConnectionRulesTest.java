@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules about cut connections accept a storage behind one, and reject it broken. */
+/** The connection rules accept a correct remote storage, and reject broken ones. */
 class ConnectionRulesTest {
   @AutoClose private static PlainServer server;
 
@@ -43,7 +43,7 @@ class ConnectionRulesTest {
   })
   void aBrokenOneIsRejectedByTheTestsOfItsRule(String rule, String broken) throws Exception {
     Class<?> provider = Class.forName(BrokenConnections.class.getName() + "$" + broken);
-    // The whole product, so that the verdict is no matter of the sample; a failure ends it.
+    // Try all combinations until one fails, so that the verdict does not depend on sampling.
     String before = System.setProperty(ConnectionRules.SECONDS, "all");
     try {
       List<Throwable> failures = BrokenStoragesTest.run(Behind.class, provider, rule);

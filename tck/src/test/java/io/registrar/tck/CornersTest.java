@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each fault in a corner of what a storage declares is rejected by the test for that corner. */
+/** Each edge-case bug of {@link BrokenCorners} is caught by the test for that case. */
 class CornersTest {
   @ParameterizedTest
   @CsvSource({

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules about elections accept a storage that keeps them, and reject it broken. */
 class ElectionRulesTest {
-  /** A lock outlasts every wait for its suspended holder. */
+  /** A suspended holder keeps its lock, so each wait for it runs to its timeout. */
   @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"8.1", "8.2"})

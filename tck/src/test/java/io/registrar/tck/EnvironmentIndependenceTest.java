@@ -12,10 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The kit says the same under any locale and charset, in any order, and with its tests beside each
- * other: on a storage that keeps the contract, that nothing is broken.
- */
+/** The kit accepts a correct storage under any locale, charset and test order, and in parallel. */
 class EnvironmentIndependenceTest {
   private static final Duration LONGEST = Duration.ofMinutes(5);
   private static final String TEXTS = "1.1,1.2,1.4,2.1,6.5,10,H";

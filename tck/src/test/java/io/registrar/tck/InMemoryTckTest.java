@@ -3,7 +3,7 @@ package io.registrar.tck;
 import io.registrar.memory.InMemoryStorageProvider;
 import java.nio.file.Path;
 
-/** The in-memory storage keeps the contract, but for what outlives a process. */
+/** The in-memory storage keeps the contract, except for durability. */
 class InMemoryTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {

@@ -15,8 +15,8 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Runs the kit's tests on a class of it in a JVM of its own: a line for each that failed, then
- * {@code ended} and how many were run.
+ * Runs a kit test class in its own JVM. Prints a line for each failed test, then {@code ended} and
+ * the number of tests run.
  */
 public final class KitProcess implements TestExecutionListener {
   private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Correct, but odd: each storage keeps the contract in a way that a hasty kit would not expect. */
+/** Storages with unusual but correct behaviour, which the kit must accept. */
 final class OddStorages {
   private OddStorages() {}
 
@@ -41,8 +41,8 @@ final class OddStorages {
   }
 
   /**
-   * As slow as a tenth of the timeout, but no slower than a disk's sync; and every fiftieth call as
-   * slow as a disk that is busy with something else.
+   * Delays each call by a tenth of its timeout, up to 1 ms. Every fiftieth call is delayed longer,
+   * as on a busy disk.
    */
   public static class EveryCallIsSlow extends Odd {
     private static final Duration SYNC = Duration.ofMillis(1);
@@ -110,8 +110,8 @@ final class OddStorages {
   }
 
   /**
-   * So is a fifth of everything else: {@code acquire}, {@code read} and {@code confirm}. Every
-   * other {@code acquire} that fails has fenced nevertheless, as it may.
+   * Fails a fifth of commits, and of calls to {@code acquire}, {@code read} and {@code confirm}.
+   * Every second failed {@code acquire} still fences, which the contract allows.
    */
   public static class AFifthOfCallsIsUnavailable extends Odd {
     @Override
@@ -186,7 +186,7 @@ final class OddStorages {
     }
   }
 
-  /** A write that fails may have reached the disk, and this one says no more. */
+  /** Reports the outcome of a failed write as unknown, since it may have reached the disk. */
   public static class DoubtsAfterAnError extends Odd {
     @Override
     protected PlainStorage storage() {
@@ -203,7 +203,7 @@ final class OddStorages {
     }
   }
 
-  /** One of five commits that would succeed goes another way. */
+  /** Routes every fifth valid commit to {@link #fifth}, for subclasses to override. */
   abstract static class EveryFifth extends PlainStorage {
     private int commits;
 

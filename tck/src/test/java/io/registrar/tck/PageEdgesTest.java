@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The faults of {@link BrokenPages} show at every usual size, not only at the one each has. */
+/** The bugs of {@link BrokenPages} would be caught at every common page size. */
 class PageEdgesTest {
   private static final List<List<StoredRecord>> READS = new ArrayList<>();
 
-  /** Correct, and notes what each read has to list. */
+  /** A correct storage that records the contents of each read. */
   public static class NotesItsReads extends PlainStorageProvider {
     @Override
     protected PlainStorage storage() {

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
-/** The plain storage, whose limits are the least, keeps the contract: the kit asks for no more. */
+/** The kit accepts the plain storage, which has the smallest limits that the contract allows. */
 @Tag("slow")
 class PlainTckTest extends StorageTck {
   @Override

@@ -87,7 +87,7 @@ class RuleBrokenTest {
     }
   }
 
-  /** Every commit takes effect, and is told as without effect. */
+  /** Applies every commit, but reports it as failed. */
   public static class FailsAfterTheEffect extends PlainStorage {
     @Override
     protected long commit(PlainSession by, Batch batch) throws StorageException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** No silent green: what a backend's class does to escape a rule is a failure. */
+/** A backend's test class fails if it overrides or skips a rule. */
 class RuleExtensionTest {
   @Test
   void anOverriddenRuleIsAFailure() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The minimum of the trials alone finds each {@link ServerMistake}, whatever the seed. */
+/** The mandatory trials suffice to find each {@link ServerMistake}, whatever the seed. */
 class ServerMistakesTest {
   private static final String RESTARTS = "rule_7_3_aStorageOutlivesARestartOfItsEngine";
   private static final String ELECTIONS = "rule_8_1_atMostOneLeadsAtEveryExchange";

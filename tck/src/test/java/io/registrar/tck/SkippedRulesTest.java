@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** A condition that JUnit finds by itself, and that no class names. */
+/** Tests skipping by an execution condition that JUnit detects automatically. */
 class SkippedRulesTest {
   @TempDir private Path services;
 

@@ -36,7 +36,7 @@ class SpiCoverageTest {
     Set<JavaCodeUnit> called = calledByRules();
     Set<String> uncalled = new TreeSet<>();
     for (JavaClass type : classes) {
-      // A caller implements the spelling, not a backend.
+      // OptionSpelling is implemented by callers, not by backends.
       if (type.isInterface()
           && type.getPackageName().equals(SPI)
           && !type.isEquivalentTo(OptionSpelling.class)) {

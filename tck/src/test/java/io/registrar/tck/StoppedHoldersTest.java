@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takeovers on a machine whose time and load the test makes up. */
+/** Tests takeovers with a simulated clock and machine load. */
 class StoppedHoldersTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 

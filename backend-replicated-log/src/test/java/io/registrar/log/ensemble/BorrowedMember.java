@@ -16,8 +16,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * One opening of a member. A process that has all members open already opens one of them again, and
- * what it has in common with the earlier opening is closed with the last.
+ * A handle on a member. If a process has already opened all members, further handles share one,
+ * which is closed with its last handle.
  */
 final class BorrowedMember extends ForwardingStorage {
   /** A member that is open in this process. */

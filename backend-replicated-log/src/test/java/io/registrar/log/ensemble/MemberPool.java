@@ -178,7 +178,7 @@ final class MemberPool implements AutoCloseable {
     return member;
   }
 
-  /** Those of tests whose directory is gone. Another that is idle may be between two opens. */
+  /** Retires ensembles whose test directory is gone. Other idle ones may still be reopened. */
   private void retireEnded() throws IOException, InterruptedException {
     for (Map.Entry<StorageTarget, List<Loan>> ensemble : List.copyOf(ensembles.entrySet())) {
       boolean idle = ensemble.getValue().stream().allMatch(member -> member.borrowers == 0);

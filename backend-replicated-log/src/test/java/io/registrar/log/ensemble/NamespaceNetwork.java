@@ -73,10 +73,7 @@ final class NamespaceNetwork implements AutoCloseable {
     return List.of("ip", "netns", "exec", name(member));
   }
 
-  /**
-   * From now on a member is told no more than so much a second, and what would wait for over a
-   * second is lost on the way.
-   */
+  /** Limits the bandwidth to a member. Packets that would queue for over a second are dropped. */
   void slowDown(int member, String rate) throws IOException {
     String shape = "qdisc add dev port%d root tbf rate %s burst 64kb latency 1s";
     ip(("netns exec " + name(0) + " tc " + String.format(shape, member, rate)).split(" "));

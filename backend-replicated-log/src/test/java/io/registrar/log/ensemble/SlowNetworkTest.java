@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member whose line takes seconds for what its peers send at once. */
+/** Tests a member behind a low-bandwidth link. */
 @Tag("full")
 @Timeout(600)
 class SlowNetworkTest {

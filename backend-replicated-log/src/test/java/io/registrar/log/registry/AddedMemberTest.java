@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nobody is sent to an address that is every machine's own. */
+/** A wildcard address is never given out as a member's address. */
 class AddedMemberTest {
   private static final Duration CALL = TestEnsemble.CALL;
 

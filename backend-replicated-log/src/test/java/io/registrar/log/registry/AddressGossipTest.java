@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Notes of several sorts go over one way: each reader takes its own, and no other's. */
+/** Several kinds of notes share one channel, and each reader takes only its own kind. */
 class AddressGossipTest {
   private static final MemberId ONE = new MemberId(1);
   private static final MemberId TWO = new MemberId(2);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever waits for the other members is let go by a close, however long he would have waited. */
+/** Closing unblocks calls that wait for other members, whatever their timeout. */
 @Timeout(240)
 class CloseTest {
   private static final Duration CALL = TestEnsemble.CALL;
@@ -61,7 +61,7 @@ class CloseTest {
     }
   }
 
-  /** The replica goes on: it is the election alone that lets go. */
+  /** Only the election is closed; the replica keeps running. */
   @Test
   void anElectionThatIsClosedEndsACampaignThatWaitsForTheOthers() throws Exception {
     try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
@@ -103,7 +103,7 @@ class CloseTest {
     }
   }
 
-  /** Not so long for the commit in flight, and then once more for the replica. */
+  /** The waits for the commit in flight and for the replica must not add up. */
   @Tag("slow")
   @Test
   void aCloseWaitsForADiskThatHangsNoLongerThanItsReplicaDoes() throws Exception {
@@ -133,7 +133,7 @@ class CloseTest {
     return System.nanoTime() - began;
   }
 
-  /** Answers when it waits. */
+  /** Starts the call, and returns once it blocks. */
   private static FutureTask<?> waiting(Callable<?> call) {
     FutureTask<?> task = new FutureTask<>(call);
     Thread thread = new Thread(task, "waits");

@@ -139,7 +139,7 @@ class EnsembleTest {
     }
   }
 
-  /** The leader says so again and again; each word may be lost. */
+  /** The leader's announcements may be lost, but it repeats them. */
   private static void awaitLeader(LogStorage member, Candidate leader) throws Exception {
     long end = System.nanoTime() + CALL.toNanos();
     Optional<Candidate> known = Optional.empty();

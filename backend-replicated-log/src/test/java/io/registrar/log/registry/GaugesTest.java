@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the figures of a member say is so. */
+/** A member's gauges reflect its actual state. */
 @Timeout(180)
 class GaugesTest {
   private static final int FRAME_HEADER_BYTES = 32;

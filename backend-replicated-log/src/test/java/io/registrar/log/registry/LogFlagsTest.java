@@ -33,7 +33,7 @@ class LogFlagsTest {
         .contains("registrar member add");
   }
 
-  /** It is in a unit file, and was right before the log has grown, or shrunk. */
+  /** A quorum flag in a unit file may predate a change of membership. */
   @Test
   void outdatedQuorumDoesNotPreventAStart() throws Exception {
     open(Map.of("log_quorum", "1")).close();

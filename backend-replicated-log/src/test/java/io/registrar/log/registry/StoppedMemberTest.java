@@ -153,7 +153,7 @@ class StoppedMemberTest {
     return ReplicaReadiness.describe(status, OptionSpelling.FLAGS);
   }
 
-  /** Answers where it is now. */
+  /** Returns the file's new path. */
   private static Path moveAway(Path file) throws Exception {
     int number = 1;
     while (Files.exists(file.resolveSibling(file.getFileName() + "." + number))) {

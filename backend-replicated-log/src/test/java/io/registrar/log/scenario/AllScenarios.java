@@ -42,7 +42,7 @@ public final class AllScenarios implements Function<String, String> {
     try {
       return !scenario.run(LOADED).equals(scenario.expected());
     } catch (RuntimeException thrown) {
-      // A broken protocol may break in any way; to throw is one that shows.
+      // An exception also counts as detecting the broken protocol.
       return true;
     }
   }

@@ -116,7 +116,7 @@ final class Script {
     world.note("delivered " + freed.size());
   }
 
-  /** Messages arrive, and stay under way as well. */
+  /** Delivers messages, and keeps duplicates of them in flight. */
   private void repeat(List<String> words) {
     List<Wire.Flying> now = world.wire().peek(match(words));
     now.forEach(world::arrive);

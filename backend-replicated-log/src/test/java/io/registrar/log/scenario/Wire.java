@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /** A network of encoded messages, which go nowhere until a scenario says so. */
 final class Wire {
-  /** A message under way. */
+  /** A message in flight. */
   record Flying(Site sender, MemberId to, Optional<Site> process, Bytes frame) {
     MemberId from() {
       return sender.id();
@@ -61,7 +61,7 @@ final class Wire {
     cut.clear();
   }
 
-  /** The first message under way that fits, which is under way no more. */
+  /** Removes and returns the first matching message. */
   Optional<Flying> take(Predicate<Flying> which) {
     for (Iterator<Flying> all = flying.iterator(); all.hasNext(); ) {
       Flying next = all.next();
@@ -77,7 +77,7 @@ final class Wire {
     return flying.stream().filter(which).toList();
   }
 
-  /** All that fit now, which are under way no more. */
+  /** Removes and returns the matching messages. */
   List<Flying> takeAll(Predicate<Flying> which) {
     List<Flying> taken = peek(which);
     flying.removeIf(which);
@@ -88,14 +88,14 @@ final class Wire {
     return takeAll(which).size();
   }
 
-  /** Keeps messages back, however much time goes by. */
+  /** Holds the matching messages back until {@link #unstash}. */
   List<Flying> stash(Predicate<Flying> which) {
     List<Flying> kept = takeAll(which);
     stashed.addAll(kept);
     return kept;
   }
 
-  /** Lets go of what was kept back. */
+  /** Releases the messages that were held back. */
   List<Flying> unstash() {
     List<Flying> freed = List.copyOf(stashed);
     stashed.clear();

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** A few places and the wire between them; what happens is written down line by line. */
+/** The members and network of a scenario, with a line-by-line trace of events. */
 final class World {
   /** Short lengths, so that scenarios are short. */
   static final Timing TIMING = new Timing(2, 8, 4, 3, 2, 6, 12, 60);

@@ -45,7 +45,7 @@ enum FaultClass {
   OUTRUN_DISK,
   /** Deliveries, pauses and crashes come in the ticks just before and after a timer runs out. */
   TIMER,
-  /** No trouble of its own: a seed switches on all that it is allowed, and not each by chance. */
+  /** Not a fault itself: enables all allowed fault classes instead of a random subset. */
   EVERY;
 
   /** Every kind of trouble, each of which a seed may switch on. */

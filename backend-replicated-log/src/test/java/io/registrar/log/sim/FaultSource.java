@@ -4,7 +4,7 @@ package io.registrar.log.sim;
 interface FaultSource {
   /** What a message is about. */
   enum Traffic {
-    /** A question on which a position may hang. */
+    /** A request that may decide a log position. */
     BALLOT,
     /** Its answer. */
     VOTE,
@@ -16,7 +16,7 @@ interface FaultSource {
     ANSWER,
     OTHER;
 
-    /** Whether a position may hang on it. */
+    /** Whether the message may decide a log position. */
     boolean decides() {
       return this == BALLOT || this == VOTE || this == MEMBERSHIP;
     }
@@ -28,7 +28,7 @@ interface FaultSource {
 
   MessageFault message(int from, int to, long ordinal, Traffic traffic);
 
-  /** From now on nothing departs from the plain course: the world is healed. */
+  /** Stops injecting faults. */
   void quiet();
 
   /** How many milliseconds this sync takes. */

@@ -27,7 +27,7 @@ final class Faults {
     this.world = world;
   }
 
-  /** Does it, or returns false where the atlas spares the disk or there is nobody to do it to. */
+  /** Performs the action. Returns false if the fault model forbids it or it has no target. */
   boolean act(Action action) {
     if (action.node() >= world.hosts().size()) {
       return false;

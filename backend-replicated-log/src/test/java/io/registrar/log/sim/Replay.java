@@ -27,7 +27,7 @@ record Replay(long seed, Set<FaultClass> faults, List<Decision> decisions) {
     return new World(seed, settings, new ReplayedFaults(decisions), decisions, keptLines).run();
   }
 
-  /** Leaves out whatever the same invariant is broken without. */
+  /** Removes the decisions that are not needed to violate the same invariant. */
   Replay shrink(String invariant, int tries) {
     Shrinker shrinker =
         new Shrinker(tries, rest -> new Replay(seed, faults, rest).run(0).violates(invariant));

@@ -25,7 +25,7 @@ final class ReplayedFaults implements FaultSource {
 
   @Override
   public void quiet() {
-    // A list names what departs from the plain course, and names nothing after the healing.
+    // A replay lists no faults after the healing, so there is nothing to stop.
   }
 
   @Override

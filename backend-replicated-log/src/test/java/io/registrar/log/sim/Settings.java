@@ -36,7 +36,7 @@ final class Settings {
 
   Settings(long seed, Set<FaultClass> allowed) {
     RandomStream random = RandomStream.of(seed, "settings");
-    // Classes that came later are drawn from streams of their own: a seed stays what it was.
+    // Newer fault classes use their own random streams, so that old seeds give the same runs.
     RandomStream later = RandomStream.of(seed, "later settings");
     RandomStream endings = RandomStream.of(seed, "settings of endings");
     RandomStream answers = RandomStream.of(seed, "settings of answers");

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The front door: runs seeds, and says of a seed that failed what a person needs to look into it.
- */
+/** The simulator's entry point: runs seeds, and reports how to reproduce a failure. */
 final class Simulation {
   private static final int SHRINK_TRIES = 3_000;
   private static final int LINES = 60;

@@ -6,12 +6,12 @@ import io.registrar.record.Digest;
 import io.registrar.spi.RecordKey;
 import org.junit.jupiter.api.Test;
 
-/** What is remembered is never told of another value. */
+/** The cache never returns the digest of a different value. */
 class KnownDigestsTest {
   private final KnownDigests known = new KnownDigests();
 
   @Test
-  void aValueThatIsChangedWhereItLiesHasAnotherDigest() {
+  void aValueChangedInPlaceHasAnotherDigest() {
     RecordKey key = new RecordKey("kind", "id");
     byte[] value = {1, 2, 3};
     Digest first = known.of(key, value);

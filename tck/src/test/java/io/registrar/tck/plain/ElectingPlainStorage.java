@@ -83,7 +83,7 @@ public class ElectingPlainStorage extends SharedPlainStorage implements Election
     }
   }
 
-  /** Whether the lock is given back; a storage that forgets to is broken. */
+  /** Releases the lock. */
   protected void giveBack(OwnerFile lease) throws IOException {
     lease.close();
   }

@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
 
-/** A plain storage that tells its changes, and keeps the latest of them one by one. */
+/** A plain storage with a change feed, which retains the most recent commits. */
 public class FollowedPlainStorage extends PlainStorage {
   private static final int KEPT = 200;
   private static final long KEPT_BYTES = 4 << 20;
@@ -42,7 +42,7 @@ public class FollowedPlainStorage extends PlainStorage {
     }
   }
 
-  /** It was committed, and nobody has been told. */
+  /** Publishes a completed commit to the feeds. */
   protected void tell(ChangeEvent.Committed commit) {
     keep(commit);
   }
@@ -58,7 +58,7 @@ public class FollowedPlainStorage extends PlainStorage {
     notifyAll();
   }
 
-  /** The caller may change his arrays afterwards (rule 1.4). */
+  /** Makes a deep copy, since the caller may change its arrays afterwards (rule 1.4). */
   protected static Batch copy(Batch batch) {
     Batch.Builder copy = Batch.of(batch.header());
     batch.puts().forEach(put -> copy.put(put.key(), put.value().clone()));
@@ -72,7 +72,7 @@ public class FollowedPlainStorage extends PlainStorage {
     return new PlainFeed(this, afterVersion);
   }
 
-  /** What is to be told to one who was told all up to a version, if there is anything. */
+  /** Returns the next event, if any, for a feed that has delivered up to this version. */
   protected synchronized Optional<ChangeEvent> after(long told) {
     if (told < before || told > version) {
       return Optional.of(new ChangeEvent.StartFromSnapshot(before));
@@ -83,7 +83,7 @@ public class FollowedPlainStorage extends PlainStorage {
         .map(ChangeEvent.class::cast);
   }
 
-  /** Whether who was told to start from a snapshot is told nothing else. */
+  /** Whether a feed keeps returning {@code StartFromSnapshot} once it has returned it. */
   protected boolean staysBehind() {
     return true;
   }

@@ -48,7 +48,7 @@ final class PlainFile implements PlainStore {
 
   private void replaceBy(byte[] bytes) throws IOException {
     Path written = Path.of(file + ".new");
-    // As bytes of a file that is not interruptible: a channel would be closed by an interrupt.
+    // Use a stream, because an interrupt would close a channel.
     try (var out = new java.io.FileOutputStream(written.toFile())) {
       out.write(bytes);
       out.getFD().sync();

@@ -11,21 +11,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * An engine that is reached over TCP: keeps numbered states by name, and replaces one only by the
- * next. A connection asks once: the name, and the number that the new state follows; or {@link
- * #READ} and the number that it knows, for what is new. A state that follows {@link #ANY} replaces
- * whatever is there.
+ * A TCP server that stores numbered states by name, with compare-and-set. Each connection carries
+ * one request. A write sends the name and the expected state number, or {@link #ANY} to write
+ * unconditionally. A read sends the name, {@link #READ} and the last number it saw.
  */
 public final class PlainServer implements AutoCloseable {
   static final long READ = -1;
 
-  /** In the place of a condition. */
+  /** The expected state number that makes a write unconditional. */
   public static final long ANY = -2;
 
   private final Map<String, State> states = new ConcurrentHashMap<>();
   private final ServerSocket listener;
 
-  /** One state; none has the number 0. */
+  /** A stored state. The number 0 means that nothing is stored. */
   private record State(long number, byte[] bytes) {
     static final State NONE = new State(0, new byte[0]);
   }
@@ -51,7 +50,7 @@ public final class PlainServer implements AutoCloseable {
     while (!listener.isClosed()) {
       try {
         Socket client = listener.accept();
-        // One whose request is held up on its way holds up nobody else.
+        // Use a thread per client, so that a delayed request blocks no other.
         Thread thread = new Thread(() -> serve(client), "plain-server-client");
         thread.setDaemon(true);
         thread.start();

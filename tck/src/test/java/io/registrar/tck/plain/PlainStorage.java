@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A durable storage that is as plain as can be: a map, written to a file whole with every commit.
- * Correct, with every limit the least that the contract allows; each step can be overridden, and so
- * broken, by itself.
+ * A minimal durable storage: a map that is written to a file in full on every commit. It is
+ * correct, and has the smallest limits that the contract allows. Subclasses override single steps
+ * to introduce bugs.
  */
 public class PlainStorage implements Storage {
   protected TreeMap<RecordKey, byte[]> records = new TreeMap<>();
@@ -36,7 +36,7 @@ public class PlainStorage implements Storage {
   protected PlainStore file;
   private boolean closed;
 
-  /** No constructor does this, so that a broken storage consists of its fault alone. */
+  /** Loads the store. This is not a constructor, so that subclasses need not declare one. */
   final PlainStorage open(PlainStore store) throws StorageException {
     file = store;
     load(store);
@@ -44,10 +44,9 @@ public class PlainStorage implements Storage {
     return this;
   }
 
-  /** The first state is loaded, and nobody has made a call. */
+  /** Called after the initial state is loaded, before any other call. */
   protected void opened() {}
 
-  /** What the file holds becomes the state. */
   protected void load(PlainStore from) throws StorageException {
     PlainContents contents = from.read();
     records = contents.records();
@@ -103,17 +102,17 @@ public class PlainStorage implements Storage {
     return new PlainSnapshot(this, version, epoch, header, new TreeMap<>(records));
   }
 
-  /** A commit as its session asked for it. */
+  /** The session calls this overload, which ignores the timeout by default. */
   protected long commit(PlainSession by, Duration timeout, Batch batch) throws StorageException {
     return commit(by, batch);
   }
 
-  /** A session whose commit is in doubt is over. */
+  /** Ends a session after a commit of unknown outcome. */
   protected void end(PlainSession inDoubt, CommitUnknownException after) {
     inDoubt.end(after);
   }
 
-  /** All of a commit; called with nothing held. */
+  /** Performs the whole commit. The caller need not hold a lock. */
   protected long commit(PlainSession by, Batch batch) throws StorageException {
     synchronized (this) {
       requireOpen();

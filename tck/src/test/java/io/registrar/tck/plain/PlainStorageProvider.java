@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Opens a {@link PlainStorage}: the control among the broken storages. */
+/** Opens a {@link PlainStorage}, the correct baseline for the broken storages. */
 public class PlainStorageProvider implements StorageProvider {
   /** The directory of the registries, below the work directory. */
   public static final String DIRECTORY = "plain";

@@ -32,12 +32,12 @@ public class RemotePlainStorageProvider extends PlainStorageProvider {
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
     InetSocketAddress server =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.get(PORT));
-    // The tests' directories are their own, and so are the names of their registries.
+    // Each test has its own directory, which makes this name unique.
     String name = settings.workDirectory() + "/" + settings.registry().text();
     return storage().open(new RemotePlainStore(server, name, this::follows));
   }
 
-  /** Which state a write replaces, if this one is known; {@link PlainServer#ANY} for whatever. */
+  /** Returns the state number that a write expects, or {@link PlainServer#ANY} for no condition. */
   protected long follows(long known) {
     return known;
   }

@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A plain storage that acknowledges and tells a commit once a replica has it, but for a mistake.
+ * A plain storage that acknowledges and publishes a commit once a replica has it, unless its {@link
+ * ReplicaMistake} says otherwise.
  */
 final class ReplicatedPlainStorage extends FollowedPlainStorage {
   /** Not the first, so that a kit which stalls only one replica misses the mistake. */

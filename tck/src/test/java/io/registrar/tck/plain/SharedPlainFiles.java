@@ -12,9 +12,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The states of a {@link SharedPlainStorage}, a file each, numbered without a gap. To write is to
- * make the file after the one that was read: whoever comes second finds it there. None is ever
- * deleted, so that one who comes very late finds it too.
+ * Stores each state of a {@link SharedPlainStorage} in a consecutively numbered file. A write
+ * creates the next file, and fails if that exists. Files are never deleted, so that a very late
+ * writer fails too.
  */
 final class SharedPlainFiles implements PlainStore {
   private final Path directory;

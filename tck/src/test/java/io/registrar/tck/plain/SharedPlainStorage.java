@@ -11,9 +11,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.time.Duration;
 import java.util.Set;
 
-/**
- * A plain storage that several processes have open at once: each step begins with what is there.
- */
+/** A plain storage shared between processes, which reloads its state before each operation. */
 public class SharedPlainStorage extends PlainStorage {
   @Override
   public Set<Capability> capabilities() {
@@ -23,12 +21,12 @@ public class SharedPlainStorage extends PlainStorage {
   @Override
   public synchronized StorageSession acquire(String owner, Floor floor, Duration timeout)
       throws StorageException {
-    return untilNobodyWasFaster(() -> super.acquire(owner, floor, timeout));
+    return retryOnConflict(() -> super.acquire(owner, floor, timeout));
   }
 
   @Override
   protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-    return untilNobodyWasFaster(() -> super.commit(by, batch));
+    return retryOnConflict(() -> super.commit(by, batch));
   }
 
   @Override
@@ -43,13 +41,13 @@ public class SharedPlainStorage extends PlainStorage {
     return super.read(timeout);
   }
 
-  /** One step on what is there now. */
+  /** An operation on the freshly loaded state. */
   @FunctionalInterface
   private interface Step<T> {
     T take() throws StorageException;
   }
 
-  private <T> T untilNobodyWasFaster(Step<T> step) throws StorageException {
+  private <T> T retryOnConflict(Step<T> step) throws StorageException {
     while (true) {
       load(file);
       try {

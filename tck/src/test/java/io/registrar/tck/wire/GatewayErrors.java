@@ -11,7 +11,7 @@ import java.util.TreeMap;
 public final class GatewayErrors {
   private GatewayErrors() {}
 
-  /** No message of the protocol, so a {@link WireStorage} rightly takes the outcome for open. */
+  /** Returns an HTTP error, which a {@link WireStorage} rightly treats as an unknown outcome. */
   public static byte[] page() {
     return "HTTP/1.1 504 Gateway Timeout\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
   }

@@ -12,7 +12,7 @@ record LoadedScript(WireClient scripts, String name) {
     scripts.write(Map.of(), Map.of(name, "loaded"), end);
   }
 
-  /** Makes the mistake: a correct client would load it again. */
+  /** Fails if the script is gone. This is the bug: a correct client would reload it. */
   void require() throws UnavailableException {
     Deadline end = Deadline.after(Duration.ofSeconds(1));
     try {

@@ -22,7 +22,7 @@ final class WireFeed implements ChangeFeed {
 
   private static final Duration POLL = Duration.ofMillis(20);
 
-  /** A short wait is for the commit, and still leaves the requests their time. */
+  /** The time allowed for requests, even if the caller's wait for a commit is shorter. */
   private static final Duration REQUESTS = Duration.ofSeconds(1);
 
   private final WireClient client;
@@ -73,7 +73,7 @@ final class WireFeed implements ChangeFeed {
     String[] entry = reply.value(log).split(" ", 2);
     Head head = Head.parse(entry[1]);
     Batch batch = changes(head, end);
-    // Only now that all of it has arrived.
+    // Advance only after the whole commit has been fetched.
     position = head.version();
     return Optional.of(new ChangeEvent.Committed(position, Long.parseLong(entry[0]), batch));
   }

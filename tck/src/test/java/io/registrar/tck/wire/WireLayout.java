@@ -16,7 +16,7 @@ final class WireLayout {
   /** The leader's lease. */
   static final String LEADER = "leader";
 
-  /** Before each record's kind and id. */
+  /** The key prefix of records, followed by kind and id. */
   static final String RECORDS = "record/";
 
   private WireLayout() {}
@@ -40,7 +40,7 @@ final class WireLayout {
     return "log/" + before;
   }
 
-  /** Before the copy that feeds read of the changes of the commit with this nonce. */
+  /** Returns the key prefix under which feeds find the changes of the commit with this nonce. */
   static String changesPrefix(String nonce) {
     return "changes/" + nonce + "/";
   }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** The protocol of a {@link WireServer}: one request, then one reply. Keys and values are text. */
 sealed interface WireMessage extends Serializable {
-  /** In the place of a revision. */
+  /** Requests the latest revision. */
   long LATEST = Long.MAX_VALUE;
 
   /** The value of a key that is absent; writing it deletes. */

@@ -39,7 +39,7 @@ public class WireStorageProvider implements StorageProvider {
   public Storage open(StorageSettings settings, Duration timeout) {
     InetSocketAddress server =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.get(PORT));
-    // The tests' directories are their own, and so are their spaces.
+    // Each test has its own directory, which makes the space's name unique.
     return new WireStorage(
         new WireClient(server, settings.workDirectory() + "/" + settings.registry().text()));
   }

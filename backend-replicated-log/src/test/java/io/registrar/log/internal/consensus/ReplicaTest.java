@@ -30,7 +30,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The edge: what comes before what, and what is refused. */
+/** Tests the replica's interface: the order of its outputs, and the inputs it rejects. */
 class ReplicaTest {
   private static final MemberId ONE = new MemberId(1);
   private static final MemberId TWO = new MemberId(2);

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What the records of a store come to. */
+/** Tests the state that is rebuilt from a store's records. */
 class RestoredStateTest {
   private static final Member SELF = new Member(new MemberId(1), new Incarnation(11));
   private static final BootstrapRecord FOUNDING =

@@ -86,7 +86,7 @@ class FailedSyncTest {
     }
   }
 
-  /** The disk is well again, and nobody may take that for an answer. */
+  /** Checks that the replica stays stopped although the disk works again. */
   private void mustHaveEnded(ReplicaLoop loop, FailingDisk disk) throws Exception {
     disk.failing = Failing.NOTHING;
     long touched = disk.touched;
@@ -121,7 +121,7 @@ class FailedSyncTest {
     acknowledged.add(Long.toString(version));
   }
 
-  /** The replica may have met the disk by itself, at a tick, before it was asked. */
+  /** A tick may have hit the disk failure before this request does. */
   private static void mustNotBeAcknowledged(ReplicaLoop loop, long epoch, long version) {
     try {
       assertThat(result(loop, epoch, version))

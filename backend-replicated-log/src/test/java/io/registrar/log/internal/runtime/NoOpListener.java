@@ -7,7 +7,7 @@ import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 
-/** For tests that look at something else. */
+/** A listener that ignores all events. */
 class NoOpListener implements ReplicaListener {
   @Override
   public void reset(Footing footing) {

@@ -22,11 +22,11 @@ final class WatchedStore implements RecordStore {
     void syncing() throws IOException;
 
     default void reading() throws IOException {
-      // Few look at these.
+      // Ignored by default.
     }
 
     default void deleting() throws IOException {
-      // Few look at these.
+      // Ignored by default.
     }
   }
 

@@ -12,12 +12,9 @@ import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A home in memory, whose disk fails when it is told to, and which can say what a power loss would
- * have left of it.
- */
+/** An in-memory replica directory that can inject disk failures and simulate a power loss. */
 final class MemoryDisk implements ReplicaDirectory, Directory {
-  /** The power goes: whoever writes does not come back from it. */
+  /** Thrown at a simulated power loss, to abort the writer. */
   static final class PowerLoss extends Error {
     private static final long serialVersionUID = 1L;
   }

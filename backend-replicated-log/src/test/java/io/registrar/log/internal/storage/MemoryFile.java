@@ -61,9 +61,7 @@ final class MemoryFile {
     waiting.clear();
   }
 
-  /**
-   * What is left after a power loss: of each block, some of the writes that wait, the first ones.
-   */
+  /** Returns the file after a power loss: each block keeps a prefix of its unsynced writes. */
   MemoryFile afterPowerLoss(Survival survival, Random random) {
     byte[] left = synced.clone();
     int whole = survival == Survival.SOME_WRITES ? random.nextInt(waiting.size() + 1) : 0;
@@ -117,7 +115,7 @@ final class MemoryFile {
         try {
           disk.step("sync");
         } catch (IOException e) {
-          // As Linux does: what could not be written is there to be read, and no longer waits.
+          // As on Linux, data whose sync failed stays readable but is no longer dirty.
           waiting.clear();
           synced = Arrays.copyOf(synced, content.length);
           content = content.clone();

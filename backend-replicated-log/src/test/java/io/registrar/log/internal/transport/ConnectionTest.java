@@ -72,7 +72,7 @@ class ConnectionTest {
     assertThat(in.readNBytes(3)).isEqualTo(frame(3).content().toArray());
   }
 
-  /** Nobody reads at the other end: would the kernel not take it, this would wait for ever. */
+  /** Nobody reads at the other end, so this would hang unless the kernel buffered the write. */
   @Test
   void writeWithinTheWindowNeedsNoReader() throws Exception {
     for (int size : new int[] {0, 10, 1_000, 10_000, 100_000}) {

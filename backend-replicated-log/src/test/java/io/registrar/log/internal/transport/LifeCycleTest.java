@@ -31,7 +31,7 @@ class LifeCycleTest {
     assertThat(threads()).isEmpty();
   }
 
-  /** At whatever instruction the dialing is. */
+  /** The close may come at any point of a connection attempt. */
   @Test
   void closingWhileItDialsDoesNotFail() throws IOException {
     try (TestPeer two = TestPeer.start(2)) {

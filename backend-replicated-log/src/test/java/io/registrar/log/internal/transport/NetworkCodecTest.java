@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What is written is read again, and nothing else is. */
+/** Encoded packets round-trip, and malformed ones are rejected. */
 class NetworkCodecTest {
   private static final Member MEMBER = new Member(new MemberId(65_535), new Incarnation(-1));
 

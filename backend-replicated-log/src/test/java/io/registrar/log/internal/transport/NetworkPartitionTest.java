@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Connections that stand and carry nothing, or not enough. */
+/** Tests connections that stay open but carry too little data, or none. */
 class NetworkPartitionTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final int MEBIBYTE = 1 << 20;

@@ -84,9 +84,7 @@ final class MutatedCode extends ClassLoader {
     return defineClass(name, bytes, 0, bytes.length);
   }
 
-  /**
-   * One at a time: the files on the class path are read by one manager, which is not for several.
-   */
+  /** Synchronized because the shared file manager is not thread-safe. */
   private static synchronized Map<String, byte[]> compile(Mutant mutant) throws IOException {
     Map<String, String> sources = new LinkedHashMap<>();
     for (Mutant.Edit edit : mutant.edits()) {

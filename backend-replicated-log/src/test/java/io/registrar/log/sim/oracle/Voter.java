@@ -4,7 +4,7 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.Membership;
 import java.util.List;
 
-/** One life of one member's disk: what a vote is counted under. */
+/** One incarnation of a member's disk. Votes are counted per incarnation. */
 public record Voter(int member, long incarnation) {
   public static Voter of(Member member) {
     return new Voter(member.id().value(), member.incarnation().value());

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever is written is read back the same; whatever else comes in is refused, and no more. */
+/** Encoded values round-trip, and malformed input is rejected cleanly. */
 class CodecTest {
   private static final Member MEMBER = new Member(new MemberId(3), new Incarnation(-5));
   private static final Ballot BALLOT = new Ballot(7, MEMBER, -9);

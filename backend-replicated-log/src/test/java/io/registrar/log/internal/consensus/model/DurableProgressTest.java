@@ -8,7 +8,7 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 import org.junit.jupiter.api.Test;
 
-/** Who shows less than was seen has lost something, also when it has made up for that since. */
+/** A member that reports less progress than was seen has lost data, even if it catches up. */
 class DurableProgressTest {
   private static final Member OTHER = new Member(new MemberId(2), new Incarnation(2));
   private static final Ballot LOW = new Ballot(2, OTHER, 7);

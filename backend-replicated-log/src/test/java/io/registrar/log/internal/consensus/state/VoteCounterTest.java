@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is counted, and what is not. */
 class VoteCounterTest {
   private static final Member A = new Member(new MemberId(1), new Incarnation(11));
   private static final Member B = new Member(new MemberId(2), new Incarnation(22));
