@@ -212,7 +212,7 @@ public final class AgentFailover implements AutoCloseable {
 
   private void tick() {
     agentLister.run();
-    if (sparesTheSilent()) {
+    if (isEnding()) {
       return;
     }
     List<String> due;
@@ -234,12 +234,12 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   private synchronized boolean isToBeMarked(String id) {
-    return !sparesTheSilent() && missing.isToBeMarked(id);
+    return !isEnding() && missing.isToBeMarked(id);
   }
 
   /** No agent can register once the term takes no more requests. */
-  private boolean sparesTheSilent() {
-    return TopPackage.access().behind(registrar).sparesTheSilent();
+  private boolean isEnding() {
+    return TopPackage.access().behind(registrar).isEnding();
   }
 
   private void marked(String id, @Nullable Outcome<Agent> outcome, @Nullable Throwable failure) {
@@ -267,7 +267,7 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   private void prune() {
-    if (sparesTheSilent()) {
+    if (isEnding()) {
       return;
     }
     Registry registry = registrar.registry();

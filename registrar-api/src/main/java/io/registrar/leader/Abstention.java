@@ -13,9 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a master does in place of campaigning while it stays out of the election. It asks who leads,
- * and so learns that nobody does, or that its storage must be reopened. Used by the elector's
- * thread.
+ * Polls for the leader while this master stays out of the election, to notice if there is none or
+ * the storage must be reopened. Used by the elector's thread.
  */
 final class Abstention {
   private static final Logger LOG = LoggerFactory.getLogger(Abstention.class);
@@ -41,7 +40,7 @@ final class Abstention {
     this.stepDownSignal = stepDownSignal;
   }
 
-  /** Any thread may ask. */
+  /** Returns a warning if there has been no leader for too long. Thread-safe. */
   Optional<String> warning() {
     return vacant
         .filter(Deadline::hasPassed)

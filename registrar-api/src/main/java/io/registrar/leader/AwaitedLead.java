@@ -60,7 +60,10 @@ final class AwaitedLead {
         new TimeoutException());
   }
 
-  /** A record that was found unreadable before this version may have been repaired since. */
+  /**
+   * Returns the storage's latest version, or 0 if it is unknown. A record that was unreadable at an
+   * earlier version may have been repaired since.
+   */
   private static long storedVersion(ElectorState state, Deadline deadline) {
     Optional<OpenStorage> open = state.storage();
     try {

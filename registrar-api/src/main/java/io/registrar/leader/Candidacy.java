@@ -117,7 +117,7 @@ final class Candidacy {
         Deadline promptly = Deadline.after(SLOW_ANSWER);
         if (stepDownSignal.interruptibly(this::anotherLeads)) {
           holdBack.anotherLeads(System.nanoTime());
-          // In a slow election, the other may be a winner whose own round is too short as well.
+          // If the election is slow, the reported leader's campaign may be timing out too.
           round = promptly.hasPassed() ? longer(round) : ROUND;
         } else {
           round = longer(round);

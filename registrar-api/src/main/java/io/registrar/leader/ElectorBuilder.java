@@ -250,7 +250,7 @@ public final class ElectorBuilder {
     return LeaderElector.begin(source.apply(this), settings, listener);
   }
 
-  /** A framework supplies its listeners only just before the address. */
+  /** Warns of replaced listeners once the address is known, as a framework supplies them late. */
   private void warnOfDropped(LeaderListener earlier, LeaderListener last) {
     address.thenRun(
         () -> {

@@ -133,8 +133,8 @@ final class ElectorLoop {
     }
   }
 
-  void spareTheSilent() {
-    term.ifPresent(now -> now.ending.spareTheSilent());
+  void markEnding() {
+    term.ifPresent(now -> now.ending.markEnding());
   }
 
   /** As {@link #standDown}, and closes the storage. */

@@ -213,7 +213,7 @@ final class ElectorState implements ElectorView {
         : Optional.empty();
   }
 
-  /** Whether this master's member votes; empty if the storage has none. May block briefly. */
+  /** Whether the local replica votes; empty if the storage has no members. May block briefly. */
   Optional<Boolean> votes() {
     return storage().flatMap(open -> open.members().map(all -> votes(open, all)));
   }

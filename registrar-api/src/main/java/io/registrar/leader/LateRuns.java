@@ -25,7 +25,9 @@ final class LateRuns {
     this.limit = limit;
   }
 
-  /** Notes the threads of a term, of which any that has not returned has had this long already. */
+  /**
+   * Tracks the listener threads of a term that has ended. {@code waited} counts against the limit.
+   */
   synchronized void note(List<ListenerThread> threads, Duration waited) {
     late = List.copyOf(threads);
     end = Deadline.after(limit.minus(waited));

@@ -130,8 +130,8 @@ public class LeaderElector implements AutoCloseable {
     }
 
     @Override
-    public void spareTheSilent() {
-      super.loop.spareTheSilent();
+    public void markEnding() {
+      super.loop.markEnding();
     }
 
     @Override
@@ -142,7 +142,7 @@ public class LeaderElector implements AutoCloseable {
 
   /**
    * Waits until this master leads, as the only instance on a disk soon does. Do not close the
-   * result: that gives up the lead.
+   * result: that gives up the lead. The elector closes it when the term ends.
    *
    * @throws UnavailableException if the time is up or the elector has ended, and at once if it
    *     never leads, or cannot read a record that has not been repaired; the message says why
@@ -153,7 +153,8 @@ public class LeaderElector implements AutoCloseable {
 
   /**
    * The registrar, present from just before {@link LeaderListener#startLeading} until this master
-   * must stop leading. Do not close it: that gives up the lead. Does not block.
+   * must stop leading. Do not close it: that gives up the lead. The elector closes it when the term
+   * ends. Does not block.
    */
   public Optional<Registrar> registrar() {
     return loop.registrar();

@@ -101,7 +101,7 @@ final class ListenerThread {
     } catch (Throwable e) {
       try {
         if (inner.isFailing()) {
-          // A work loop fails with its registrar, whose own end decides what comes next.
+          // The listener failed with its registrar, whose termination decides how the term ends.
           LOG.debug("the master's work has failed with its registrar", e);
         } else if (ending.begin(TermEnd.fault("in the master, as it began to lead", e))) {
           failed("startLeading", e);

@@ -83,7 +83,9 @@ record OpenStorage(Storage storage, RegistrarOptions options, Optional<Election>
     }
   }
 
-  /** What the next storage must know of this one, even where there is no witness or it lags. */
+  /**
+   * Returns the state to pass to the reopened storage, since the witness may be absent or stale.
+   */
   Map<String, Long> forReopening() {
     Map<String, Long> remembered = new HashMap<>(storage.toRemember());
     if (!remembered.isEmpty()) {

@@ -43,7 +43,7 @@ final class PeriodicListener implements LeaderListener {
     Optional<Term> term = ListenerThread.currentTerm();
     BooleanSupplier over =
         () ->
-            term.map(Term::isOver).orElseGet(inner::sparesTheSilent)
+            term.map(Term::isOver).orElseGet(inner::isEnding)
                 || inner.isFailing()
                 || inner.hasTerminated();
     try (TaskFailures failures = new TaskFailures(name, LOG, inner.calls())) {
@@ -53,7 +53,7 @@ final class PeriodicListener implements LeaderListener {
           runOnce(registrar, over, failures);
         }
         term.ifPresent(it -> it.awaitEnd(mayRun ? pause : LEASE_POLL));
-        // A run may swallow the term's interrupt, or leave one of its own. So the term is asked.
+        // A run may swallow or set the interrupt flag, so clear it and rely on the term's state.
         Thread.interrupted();
         if (term.isEmpty() && !over.getAsBoolean()) {
           TimeUnit.NANOSECONDS.sleep(TimeUnit.NANOSECONDS.convert(pause));

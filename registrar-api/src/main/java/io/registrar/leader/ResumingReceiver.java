@@ -44,8 +44,8 @@ final class ResumingReceiver<V> implements Receiver<V> {
   }
 
   /**
-   * A master that is behind is judged again even if its state stays the same, because reaching the
-   * storage may prove that the registry went back.
+   * Whether the watch can start at this state. A lagging master is checked again even if its state
+   * is unchanged, because reaching the storage may reveal a rollback.
    */
   @Override
   public boolean beginsAt(State first) throws InterruptedException {

@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
 final class Shutdown {
   private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
 
-  /** This is the default store timeout, and below the 30 s after which platforms kill. */
+  /** This is the default store timeout, and below the usual 30 s grace period before SIGKILL. */
   private static final Duration SHORTEST = Duration.ofSeconds(20);
 
-  /** Holds extend the limit so far, which leaves the listener its time after the longest hold. */
+  /** Holds extend the limit up to this, so listeners have time to stop after the longest hold. */
   private static final Duration LONGEST = Duration.ofSeconds(29);
 
   /** This time is reserved for closing the storage, which frees the lease of a stuck term. */
@@ -63,7 +63,7 @@ final class Shutdown {
       held = longer(held, waited);
     }
     spend(before.plus(waited));
-    ending.spareTheSilent();
+    ending.markEnding();
   }
 
   /** Waits for the elector's thread to stop. */
@@ -115,7 +115,7 @@ final class Shutdown {
     return spent;
   }
 
-  /** Several threads may wait at once, so their times do not add up. */
+  /** Records the total time spent. It keeps the maximum, because threads may wait concurrently. */
   private synchronized void spend(Duration inAll) {
     spent = longer(spent, inAll);
   }

@@ -51,7 +51,7 @@ final class Term {
     return ending.over.isDone();
   }
 
-  /** Waits through any interrupt, and returns whether the term has ended. */
+  /** Waits uninterruptibly, and returns whether the term has ended. */
   boolean awaitEnd(Duration timeout) {
     return Uninterruptibly.await(Deadline.after(timeout), ended::await);
   }
@@ -81,7 +81,7 @@ final class Term {
     ending.awaitHolds().thenRun(() -> end(why));
   }
 
-  /** The registrar gives up its own writer; any other thread that is stuck ends the term here. */
+  /** Ends the term if a call exceeds the operation limit. The registrar handles its own writer. */
   void endIfBeyondLimit() {
     LeadingRegistrar inner = TopPackage.access().behind(registrar);
     Optional<Duration> limit = inner.options().operationLimit();
@@ -152,7 +152,10 @@ final class Term {
     return ending.finish(new TermListeners(listener, this, choice, lateRuns));
   }
 
-  /** A lease survives a rollback of its storage, so an idle leader would serve lost records. */
+  /**
+   * Periodically confirms an idle leader with the storage. A lease survives a rollback, so the
+   * leader would otherwise keep serving lost records.
+   */
   private void confirmWhileIdle() {
 
     long version = registrar.registry().version();

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * The order in which a term ends. Thread-safe.
  *
  * <ol>
- *   <li>{@link #awaitHolds}: a term that ends of its own will first lets work under holds finish.
- *   <li>{@link #begin}: it takes no more requests, and so punishes nobody's silence.
+ *   <li>{@link #awaitHolds}: a voluntary end first waits for work that holds the lead.
+ *   <li>{@link #begin}: the term stops taking requests, expiring records and marking agents.
  *   <li>{@link #finish}: the listeners stop.
  *   <li>The registrar commits what is queued, and closes.
  *   <li>The lease is released, when no commit is in flight any more.
@@ -39,7 +39,7 @@ final class TermEnding {
 
   private final LeadingRegistrar registrar;
   private final StandingCell.Reporter reporter;
-  private final Runnable release;
+  private final Runnable closeAndResign;
   private final CompletableFuture<Boolean> holdsEnded = new CompletableFuture<>();
   private final Set<Object> holds = new HashSet<>(); // guarded by this
   private boolean asked; // likewise
@@ -48,7 +48,7 @@ final class TermEnding {
       LeadingRegistrar registrar, StandingCell.Reporter reporter, Optional<ElectionLease> lease) {
     this.registrar = registrar;
     this.reporter = reporter;
-    this.release =
+    this.closeAndResign =
         OutOfMemory.retrying(() -> registrar.close(() -> lease.ifPresent(ElectionLease::resign)));
   }
 
@@ -59,10 +59,10 @@ final class TermEnding {
     }
     Object hold = new Object();
     holds.add(hold);
-    return Optional.of(() -> release(hold));
+    return Optional.of(() -> releaseHold(hold));
   }
 
-  private void release(Object hold) {
+  private void releaseHold(Object hold) {
     boolean last;
     synchronized (this) {
       holds.remove(hold);
@@ -78,18 +78,21 @@ final class TermEnding {
     synchronized (this) {
       asked = true;
     }
-    release(this);
+    releaseHold(this);
     return holdsEnded.completeOnTimeout(false, FOR_HOLDS.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** The first half of step 2, for an embedder that turns requests away before the elector does. */
-  void spareTheSilent() {
-    registrar.spareTheSilent();
+  /**
+   * Stops record expiry and the marking of agents, because renewals can no longer arrive. This is
+   * part of step 2, but an embedder that rejects requests earlier calls it earlier.
+   */
+  void markEnding() {
+    registrar.markEnding();
   }
 
   /** Step 2. Returns whether this was the first reason. */
   boolean begin(TermEnd why) {
-    spareTheSilent();
+    markEnding();
     boolean first;
     try {
       reporter.accept(StandingEvent.Step.TERM_ENDING);
@@ -100,7 +103,7 @@ final class TermEnding {
     return first;
   }
 
-  /** Starts the listeners, unless the term is over already. Then waits for step 2, and goes on. */
+  /** Starts the listeners unless the term is over, waits for step 2, and runs steps 3 to 5. */
   TermEnd finish(TermListeners listeners) {
     try {
       if (over.isDone()) {
@@ -109,7 +112,7 @@ final class TermEnding {
       listeners.start();
       return listeners.stop(over.join(), FOR_THE_LISTENER);
     } finally {
-      release.run();
+      closeAndResign.run();
       if (!holdsEnded.getNow(true)) {
         LOG.warn(
             "the term has ended although some work still held the lead after {} s",

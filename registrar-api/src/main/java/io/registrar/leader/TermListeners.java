@@ -33,7 +33,7 @@ final class TermListeners {
     }
   }
 
-  /** Stops all at once, and waits for them. Returns the first one's fault, or else the reason. */
+  /** Stops all listeners in parallel and waits. Returns the first fault, or else {@code why}. */
   TermEnd stop(TermEnd why, Duration limit) {
     boolean standsBy =
         term.canBeHandedOver() && choice == AfterLostLead.STANDBY && why.standsByAgain(choice);

@@ -25,9 +25,16 @@ import java.util.Optional;
  * its next update has the changes merged. A value that came and went meanwhile is not seen. If it
  * throws, that is logged, and after a second it gets the same records again with their latest
  * values, and any newer changes. A record that has changed back then has equal values.
+ *
+ * <p>The elector also returns this type as a plain handle, from {@code holdLead}, {@code observe}
+ * and {@code outOfOrder}. Closing it releases the hold, removes the observer or withdraws the
+ * reported problem. The {@link #trouble} of such a handle is always empty.
  */
 public interface Watch extends AutoCloseable {
-  /** Stops the updates, except one that is under way. Does not block. Idempotent. */
+  /**
+   * Stops the updates, except one that is under way, or releases whatever else this handle stands
+   * for. Does not block. Idempotent.
+   */
   @Override
   void close();
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the history and the watches tell of an accepted loss. */
+/** Tests how the history and watches report a data loss that an operator has accepted. */
 class AcceptedLossTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -98,7 +98,10 @@ class BlockedCallbackTest {
     return true;
   }
 
-  /** The operation is held, so that the callback cannot run on this thread. */
+  /**
+   * Runs code in an outcome's callback. The operation waits until the callback is attached, so that
+   * it cannot run on this thread.
+   */
   private <T> CompletableFuture<T> inCallback(Callable<T> callback) {
     Registrar registrar = master.awaitLead();
     CompletableFuture<Boolean> registered = new CompletableFuture<>();

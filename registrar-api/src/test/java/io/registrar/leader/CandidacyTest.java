@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whom an elector's campaigns bring to lead. */
 class CandidacyTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 
@@ -79,7 +78,7 @@ class CandidacyTest {
     return new ClaimingStorage(storage, Capability.DURABLE, Capability.ELECTION, Capability.SHARED);
   }
 
-  /** Its election needs twelve seconds in one campaign, as one that waits for slow disks. */
+  /** Wraps a storage so that winning takes one campaign of twelve seconds, as on slow disks. */
   private static Storage slow(Storage storage, Optional<Candidate> rival) throws StorageException {
     Election election = storage.election();
     return new ForwardingStorage(storage) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The test's own thread stands for a shared pool's: it lacks the embedder's loader. */
+/** The test thread simulates a shared pool's thread, which lacks the embedder's class loader. */
 class ContextLoaderTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final int MANY = 5_000;

@@ -98,7 +98,7 @@ class DecodingErrorTest {
     }
   }
 
-  /** A caller's stack can be too deep for a record that the takeover has read. */
+  /** A record that decoded during the takeover can still overflow a caller's deeper stack. */
   @Test
   void aReadThatOverflowsTheStackNamesTheRecordAndIsNoError() {
     Records records =
@@ -114,7 +114,7 @@ class DecodingErrorTest {
     return LeaderElector.on("memory", work, memory::open).types(type);
   }
 
-  /** A codec of the embedder's own, whose error nothing wraps. */
+  /** Returns a type whose custom codec throws the error unwrapped. */
   private static RecordType<Old> throwing(Error error) {
     JsonCodec<Old> json = JsonCodec.of(Old.class);
     Codec<Old> codec =

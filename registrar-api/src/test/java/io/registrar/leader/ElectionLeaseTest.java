@@ -135,7 +135,7 @@ class ElectionLeaseTest {
     return TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
-  /** Measured just now. */
+  /** Returns a detector that has just measured a pause of this length. */
   private static PauseDetector after(long lateMillis) {
     long now = System.nanoTime();
     PauseDetector pauseDetector = new PauseDetector(now - nanos(100 + lateMillis));

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Watches, and the copy that they are told of, on each kind of storage. */
+/** Tests watches and the local copy that feeds them, on each kind of storage. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ElectorWatchTest {
   record Cell(String id, int value) {}

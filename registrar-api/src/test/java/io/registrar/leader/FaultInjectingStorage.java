@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Opens a storage whose next call of one name fails as the test wishes. */
+/** Opens a storage in which a test can make the next call of a given method fail. */
 final class FaultInjectingStorage implements StorageSource {
   final AtomicInteger opened = new AtomicInteger();
   final Queue<String> calls = new ConcurrentLinkedQueue<>();

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A storage whose lease can end for those who poll it, while nobody who waits for it is woken. */
+/** A storage whose lease can report expiry when polled, without waking threads that wait on it. */
 final class LapsingLeases implements StorageSource {
   final AtomicInteger campaigns = new AtomicInteger();
   volatile boolean lapsed;

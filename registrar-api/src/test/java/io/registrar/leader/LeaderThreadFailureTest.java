@@ -27,7 +27,7 @@ class LeaderThreadFailureTest {
   private final SharedMemory memory = new SharedMemory();
   private final RecordingMaster master = new RecordingMaster();
 
-  /** Memory is still short while this is logged and described. */
+  /** Simulates a heap that is still full when this error is logged or described. */
   private static final class LastingShortage extends OutOfMemoryError {
     private static final long serialVersionUID = 1;
     private final AtomicInteger left = new AtomicInteger(3);

@@ -151,7 +151,7 @@ class PeriodicListenerTest {
   void aTaskRunsWhileRequestsDrain() throws Exception {
     try (var elector = start("a", SHORT, registrar -> runs.incrementAndGet())) {
       elector.awaitLead(PATIENCE);
-      ((StarterHooks) elector).spareTheSilent();
+      ((StarterHooks) elector).markEnding();
       runs.set(0);
       await().atMost(PATIENCE).until(() -> runs.get() > 2);
     }

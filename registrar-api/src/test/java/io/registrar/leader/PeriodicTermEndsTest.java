@@ -21,8 +21,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * While an instance can lead, every task runs; and where one does not, somebody is told. The cases
- * are each way in which a term ends, by what the runs are doing, for one task and for several.
+ * After a term ends, every periodic task must run again, or the elector must report why not. The
+ * cases combine each way to end a term with each state of a run, for one task and for several.
  */
 @Tag("slow")
 class PeriodicTermEndsTest {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The futures of a registrar's and an elector's end, for callers that ask again and again. */
+/** Tests repeated polling of the termination futures of a registrar and an elector. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PolledEndTest {
   @AutoClose private LeaderElector elector;

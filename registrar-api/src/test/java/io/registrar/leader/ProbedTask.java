@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A periodic task that does a chosen thing, and notes its runs. */
+/** A periodic task with configurable behaviour, which records its runs. */
 final class ProbedTask implements LeaderTask {
   enum Doing {
     RESTING,

@@ -34,12 +34,14 @@ class RecordingMaster implements LeaderListener {
     told.add("stand by");
   }
 
-  /** Waits until it leads, and gives what with. */
+  /** Waits until this master leads, and returns its registrar. */
   Registrar awaitLead() {
     return await().atMost(PATIENCE).until(() -> registrar, leads -> leads != null);
   }
 
-  /** Waits until it has stopped so often, and gives the last reason. */
+  /**
+   * Waits until this master has stopped leading this many times, and returns that stop's reason.
+   */
   LeaderEnd awaitStop(int times) {
     await().atMost(PATIENCE).until(() -> ends.size() >= times);
     return ends.get(times - 1);

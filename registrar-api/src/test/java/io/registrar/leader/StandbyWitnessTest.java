@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A standby that nobody asks for records still knows its registry and how far that has come. */
+/** A standby's witness tracks the registry's identity and version even if nobody reads records. */
 class StandbyWitnessTest {
   @TempDir private Path work;
   private final SharedMemory memory = new SharedMemory();

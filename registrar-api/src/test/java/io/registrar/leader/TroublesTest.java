@@ -35,7 +35,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The real threads report what {@code StandingTest} takes for granted. */
+/** Checks that an elector's threads emit the events that {@code StandingTest} simulates. */
 @Execution(ExecutionMode.CONCURRENT)
 class TroublesTest {
   private static final Duration LONG = Duration.ofSeconds(60);
@@ -87,7 +87,7 @@ class TroublesTest {
     }
   }
 
-  /** Even root cannot write a file where a directory is. */
+  /** Simulates a full disk with a directory at the file's path, which stops even root. */
   private void fillDisk(String name) {
     await().atMost(LONG).ignoreExceptions().until(() -> Files.createDirectory(fresh(name)) != null);
   }

@@ -52,7 +52,7 @@ final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, 
     awaitRuns.run();
     var gate = context.getBeanProvider(WriteGate.class); // only with forwarding
     if (gate.getIfAvailable() != null && elector instanceof StarterHooks staged) {
-      staged.spareTheSilent();
+      staged.markEnding();
     }
     gate.ifAvailable(WriteGate::closeAndDrain);
     elector.standDown();

@@ -84,7 +84,7 @@ class StarterWaitingWritesTest {
     for (int id = 2; id <= 3; id++) { // at addresses where nobody listens
       start(id, "--registrar.address=http://127.0.0.1:" + FreePorts.next());
     }
-    // A new log needs all of its members. A standby of one of those two is never in order.
+    // A new log needs all members. If member 2 or 3 leads, its standbys are never in order.
     await()
         .atMost(WebInstance.PATIENCE)
         .until(() -> all.stream().anyMatch(one -> one.elector().registrar().isPresent()));

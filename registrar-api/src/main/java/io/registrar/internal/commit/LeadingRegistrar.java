@@ -274,12 +274,12 @@ public final class LeadingRegistrar {
     return end != null && end.reason() != Termination.Reason.CLOSED;
   }
 
-  /** Nobody can reach this registrar any more, so from now on it punishes nobody's silence. */
-  public void spareTheSilent() {
+  /** Stops record expiry and the marking of agents, as clients can no longer reach this term. */
+  public void markEnding() {
     stalls.lastForGood();
   }
 
-  public boolean sparesTheSilent() {
+  public boolean isEnding() {
     return stalls.lastsForGood();
   }
 

@@ -27,7 +27,7 @@ public interface ElectorView {
   /** The storage that was opened last, which may be closed by now. */
   Optional<Storage> lastStorage();
 
-  /** What the master thinks of itself now. Does not block. */
+  /** Returns the master's current role and health. Does not block. */
   Standing standing();
 
   /** Whether this master is set never to stand for election. */

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where an elector's registry is, and the options that it is led with there.
+ * The location of an elector's registry, and the registrar's options for it.
  *
- * @param location empty if the embedder's source does not tell
+ * @param location empty if the embedder's source does not expose it
  */
 public record Placement(Optional<StorageLocation> location, RegistrarOptions options) {
   /** The name of the storage, as far as the source or the witness tells. */

@@ -6,7 +6,7 @@ public interface StarterHooks {
    * From now on, the term still commits, grants holds and runs its tasks, but expires no record and
    * marks no agent.
    */
-  void spareTheSilent();
+  void markEnding();
 
   boolean neverLeads();
 }

@@ -5,7 +5,10 @@ import io.registrar.leader.foreign.Trap.Case;
 import io.registrar.leader.foreign.Trap.Phase;
 import java.util.List;
 
-/** What {@code docs/blocking.md} promises of a blocked call. The warnings use one of the names. */
+/**
+ * The result that {@code docs/blocking.md} promises for a blocked call. The warnings must mention
+ * one of {@code names}.
+ */
 record Cell(List<String> names, boolean outOfOrder) {
   static Cell of(Case one) {
     List<String> names =

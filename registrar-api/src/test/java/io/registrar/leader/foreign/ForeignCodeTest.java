@@ -57,7 +57,7 @@ class ForeignCodeTest {
   private final Logger library = (Logger) LoggerFactory.getLogger("io.registrar");
   private final Set<String> marksWithStacks = ConcurrentHashMap.newKeySet();
 
-  /** With a lock, each master would wait for the log lines of all others, also as it closes. */
+  /** This is unsynchronized, so that no master waits for the logging of the others. */
   private final UnsynchronizedAppenderBase<ILoggingEvent> stacks =
       new UnsynchronizedAppenderBase<>() {
         @Override
@@ -138,7 +138,7 @@ class ForeignCodeTest {
     return cases;
   }
 
-  /** Returns whether its trap has sprung; which calls fall into which phase varies a little. */
+  /** Runs a case, and returns whether its fault was triggered, which depends on timing. */
   private boolean judge(Case one) throws Exception {
     Path own = work.resolve(one.place() + "-" + one.phase() + "-" + one.behaviour());
     try (LifeCycle life = new LifeCycle(new Trap(Optional.of(one)), own)) {
@@ -156,7 +156,7 @@ class ForeignCodeTest {
         assertThat(life.closingTook.get()).as("closing").isLessThan(CLOSES_WITHIN);
       }
       if (one.place() == Place.RESIGN) {
-        life.expireLease(); // as a real one would, which nobody can give up
+        life.expireLease(); // a real lease expires if its holder cannot resign
       }
       LifeCycle.until("a master that serves", life::isServed);
       return true;

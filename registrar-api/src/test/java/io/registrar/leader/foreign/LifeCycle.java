@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Takes a trapped master through its phases beside a sound one, until its trap springs. */
+/** Drives a faulty master through its phases beside a healthy one, until its {@link Trap} fires. */
 final class LifeCycle implements AutoCloseable {
   static final Duration LONG = Duration.ofSeconds(Long.getLong("foreign.seconds", 90));
 
@@ -41,7 +41,7 @@ final class LifeCycle implements AutoCloseable {
     return trapped;
   }
 
-  /** Returns whether the trap has sprung. */
+  /** Returns whether the fault was triggered. */
   boolean run() throws Exception {
     write("first");
     trapped = new TrappedMaster(trap, memory, work.resolve("trapped"));
@@ -57,7 +57,7 @@ final class LifeCycle implements AutoCloseable {
     var done = trapped.work(elector.awaitLead(LONG));
     BooleanSupplier expired =
         () -> {
-          sound.handOver(); // it removes nothing, and leads if load has cost the other its term
+          sound.handOver(); // it may have taken over under load, and expires no records
           return done.isDone() && !has(elector, "expires");
         };
     if (springsBefore(expired)) {

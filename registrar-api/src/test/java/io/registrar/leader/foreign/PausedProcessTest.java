@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pause of the whole process does not count against the call that it falls into. */
+/** A pause of the whole process does not count towards the time limit of a running call. */
 @Tag("slow")
 class PausedProcessTest {
   private static final Duration LIMIT = Duration.ofSeconds(3);

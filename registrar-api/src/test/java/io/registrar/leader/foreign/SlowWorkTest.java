@@ -122,7 +122,7 @@ class SlowWorkTest {
     }
   }
 
-  /** A grace that began anew would show as a gap of its own length between two expiries. */
+  /** If the grace period restarted, two expiries would be that whole period apart. */
   private void expireSlowly() throws Exception {
     Duration grace = Duration.ofSeconds(10);
     Queue<Long> expiries = new ConcurrentLinkedQueue<>();

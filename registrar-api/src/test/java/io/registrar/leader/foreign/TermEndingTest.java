@@ -191,7 +191,7 @@ class TermEndingTest {
       }
     }
 
-    /** The agent's time to return is up at once. The tracking ends with the registrar. */
+    /** Tracks agents with a re-registration timeout that expires at once, until the term ends. */
     void trackAgents(Registrar registrar) {
       Duration day = Duration.ofDays(1);
       var options =

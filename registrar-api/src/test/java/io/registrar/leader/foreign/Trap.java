@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Misbehaves once, at the first call of one place after it was armed. */
+/** Injects one fault, at the first call of a chosen {@link Place} after it was armed. */
 final class Trap {
   /** Where a master calls code that is not the library's. */
   enum Place {
@@ -74,7 +74,9 @@ final class Trap {
     this.set = set;
   }
 
-  /** A call that returns by itself needs no operation limit, so the health shows it for good. */
+  /**
+   * A call that returns late runs without an operation limit, so it stays visible in the health.
+   */
   boolean needsLimit() {
     return set.filter(it -> it.behaviour == Behaviour.RETURNS_LATE).isEmpty();
   }

@@ -35,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** An embedder with a {@link Trap} in every place, on a third party's storage with more of them. */
+/** A master whose callbacks and storage calls all pass through a {@link Trap}. */
 final class TrappedMaster implements LeaderListener, RegistrarObserver {
   private static final Map<String, Place> STORAGE_CALLS =
       Map.of(
@@ -56,7 +56,7 @@ final class TrappedMaster implements LeaderListener, RegistrarObserver {
   final LeaderElector elector;
   final RecordType<Item> type;
 
-  /** The failures that have reached a caller, which excuses the log and the health. */
+  /** The failures that were reported to a caller, and so need not show in the log or the health. */
   final Queue<Throwable> toldToCallers = new ConcurrentLinkedQueue<>();
 
   private final Trap trap;

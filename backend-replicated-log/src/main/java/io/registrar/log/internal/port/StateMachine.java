@@ -59,8 +59,8 @@ public interface StateMachine {
   void onNote(MemberId from, Bytes note);
 
   /**
-   * Whether the state shows that this log has taken over from all others. Then it does not stop
-   * when it is alone and another log lists its member.
+   * Whether the state shows that this log has replaced all others. If true, a log of one member
+   * keeps running when another log lists the same member id.
    */
   boolean supersedesOtherLogs();
 

@@ -86,7 +86,10 @@ public final class CrashDetection implements AutoCloseable {
     }
   }
 
-  /** Lets standbys end this leadership, in place of any earlier one. Does not block or throw. */
+  /**
+   * Announces this leadership on the port, replacing any earlier one, so that standbys can end it
+   * after a crash. Does not block or throw.
+   */
   public void offer(Election wonIn, Leadership won) {
     Optional<LeaderPort.Offer> offer =
         greeting(wonIn, won).map(told -> new LeaderPort.Offer(told, () -> wonIn.renew(won)));

@@ -27,7 +27,7 @@ final class CrashMonitor implements Runnable {
   /** A dying process may close its connections before its port, which then accepts and resets. */
   private static final Duration FIRST_REDIAL = Duration.ofMillis(2);
 
-  /** Firewalls forget an idle connection, some after four minutes, and would then hide its end. */
+  /** Firewalls drop idle connections, some after four minutes, which would hide a crash. */
   private static final Duration REPLACE_AFTER = Duration.ofMinutes(3);
 
   private final Supplier<Optional<PortRecord>> published;

@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells each connection the identity of this master's latest leadership, and then holds it in
- * silence. A heartbeat would only make a firewall's resets look like a death. Thread-safe.
+ * Sends each standby that connects the identity of this master's latest leadership, and keeps the
+ * connection open and idle. Heartbeats would make a firewall's resets look like a crash.
+ * Thread-safe.
  */
 final class LeaderPort implements AutoCloseable {
   static final int MOST_WATCHERS = 64;
@@ -53,7 +54,7 @@ final class LeaderPort implements AutoCloseable {
     this.listener = listener;
   }
 
-  /** Until the first {@link #offer}, it accepts and closes. */
+  /** Opens the port. Until the first {@link #offer}, it closes each connection that it accepts. */
   static LeaderPort open(InetSocketAddress address) throws IOException {
     Selector selector = Selector.open();
     try {

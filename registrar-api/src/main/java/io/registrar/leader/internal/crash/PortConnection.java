@@ -24,7 +24,7 @@ final class PortConnection implements AutoCloseable {
   private @Nullable Socket held;
   private String lastFailure = "";
 
-  /** Connects anew. An earlier connection is given up only if this master is reached. */
+  /** Opens a new connection, which replaces the current one only if the given master answers. */
   Finding dial(InetSocketAddress address, String master) {
     Socket socket = new Socket(Proxy.NO_PROXY); // a proxy's refusal says nothing of the leader
     try {

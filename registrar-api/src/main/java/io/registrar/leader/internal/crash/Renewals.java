@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Schedules the extra renewals by which a leader that has lost a standby's connection shows that it
- * lives. One would not do: it could be a dead leader's last, so the standby tries again. Times are
- * those of {@link System#nanoTime}. Not thread-safe.
+ * Schedules extra lease renewals, by which a leader proves that it is alive after a standby's
+ * connection drops. It takes several, because a single one could have been in flight during a
+ * crash. Times are those of {@link System#nanoTime}. Not thread-safe.
  */
 final class Renewals {
   /** How long a standby waits for a renewal. Every detected crash costs this much. */

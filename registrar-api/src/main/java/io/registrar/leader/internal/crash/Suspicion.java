@@ -56,7 +56,7 @@ record Suspicion(Step step, Optional<Reached> leader, long lostAt, int calledOff
     INCONCLUSIVE,
     /** The leadership was renewed, and so was not ended. */
     RENEWED,
-    /** It has been ended, the election cannot be asked, or the record names another leader. */
+    /** The leader was deposed, the election is unreachable, or the record names another leader. */
     DONE
   }
 

@@ -37,14 +37,15 @@ final class PlainTypes {
   /** These do not affect Jackson. Other interfaces of Java, such as {@code Iterable}, do. */
   private static final Set<Class<?>> NEUTRAL = Set.of(Serializable.class, Comparable.class);
 
-  private static final ClassValue<Boolean> UNMARKED =
+  private static final ClassValue<Boolean> UNANNOTATED =
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
           return !isJacksons(type)
-              && marks(type).isEmpty()
-              && Stream.of(type.getDeclaredFields()).allMatch(it -> marks(it).isEmpty())
-              && Stream.of(type.getDeclaredMethods()).allMatch(PlainTypes::isUnmarked)
+              && jacksonAnnotations(type).isEmpty()
+              && Stream.of(type.getDeclaredFields())
+                  .allMatch(it -> jacksonAnnotations(it).isEmpty())
+              && Stream.of(type.getDeclaredMethods()).allMatch(PlainTypes::isUnannotated)
               && Stream.concat(
                       Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
                   .allMatch(PlainTypes::isPlainContainer);
@@ -55,14 +56,14 @@ final class PlainTypes {
 
   /** Jackson writes a collection or a map by its runtime class, whatever type is declared. */
   static boolean isPlainContainer(Class<?> type) {
-    return type.getClassLoader() == null || UNMARKED.get(type);
+    return type.getClassLoader() == null || UNANNOTATED.get(type);
   }
 
   static boolean isPlainEnum(Class<?> type) {
     return type.isEnum()
         && hasPlainFields(
             type, Stream.of(type.getDeclaredFields()).filter(Field::isEnumConstant).toList())
-        && Stream.of(type.getDeclaredConstructors()).allMatch(PlainTypes::isUnmarked)
+        && Stream.of(type.getDeclaredConstructors()).allMatch(PlainTypes::isUnannotated)
         && hasPlainMethods(type, Set.of())
         && Stream.of(type.getEnumConstants())
             .allMatch(it -> it.getClass() == type || hasPlainMethods(it.getClass(), Set.of()));
@@ -78,28 +79,28 @@ final class PlainTypes {
       fields[i] = type.getDeclaredField(components[i].getName());
       accessors.add(components[i].getAccessor());
       // Otherwise the component could be written under one name and read under another.
-      Set<Annotation> marks = marks(fields[i]);
-      if (!marks.equals(marks(components[i].getAccessor()))
-          || !marks.equals(marks(canonical.getParameters()[i]))) {
+      Set<Annotation> onField = jacksonAnnotations(fields[i]);
+      if (!onField.equals(jacksonAnnotations(components[i].getAccessor()))
+          || !onField.equals(jacksonAnnotations(canonical.getParameters()[i]))) {
         return false;
       }
     }
-    return marks(canonical).isEmpty()
+    return jacksonAnnotations(canonical).isEmpty()
         && Stream.of(type.getDeclaredConstructors())
-            .allMatch(it -> it.equals(canonical) || isUnmarked(it))
+            .allMatch(it -> it.equals(canonical) || isUnannotated(it))
         && hasPlainFields(type, List.of(fields))
         && hasPlainMethods(type, accessors);
   }
 
-  /** Whether only these fields are marked, harmlessly, and no two of them answer to one name. */
+  /** Whether only the stored fields have Jackson annotations, all harmless, and no names clash. */
   private static boolean hasPlainFields(Class<?> type, List<Field> stored) {
     Set<String> taken = new HashSet<>();
     for (Field field : type.getDeclaredFields()) {
       boolean plain =
           stored.contains(field)
-              ? marks(field).stream().allMatch(PlainTypes::isHarmless)
+              ? jacksonAnnotations(field).stream().allMatch(PlainTypes::isHarmless)
                   && namesOf(field).stream().allMatch(taken::add)
-              : marks(field).isEmpty();
+              : jacksonAnnotations(field).isEmpty();
       if (!plain) {
         return false;
       }
@@ -109,11 +110,11 @@ final class PlainTypes {
 
   private static Set<String> namesOf(Field field) {
     Set<String> names = new HashSet<>(Set.of(field.getName()));
-    for (Annotation mark : marks(field)) {
-      if (mark instanceof JsonProperty property
+    for (Annotation annotation : jacksonAnnotations(field)) {
+      if (annotation instanceof JsonProperty property
           && (field.isEnumConstant() || !property.value().isEmpty())) {
         names.add(property.value());
-      } else if (mark instanceof JsonAlias alias) {
+      } else if (annotation instanceof JsonAlias alias) {
         names.addAll(List.of(alias.value()));
       }
     }
@@ -125,7 +126,7 @@ final class PlainTypes {
     for (Method method : type.getDeclaredMethods()) {
       if (isBeanMethod(method)
           || isOwnEquals(method)
-          || !(accessors.contains(method) || isUnmarked(method))) {
+          || !(accessors.contains(method) || isUnannotated(method))) {
         return false;
       }
     }
@@ -135,7 +136,7 @@ final class PlainTypes {
         return false;
       }
     }
-    return marks(type).stream().allMatch(PlainTypes::isHarmless);
+    return jacksonAnnotations(type).stream().allMatch(PlainTypes::isHarmless);
   }
 
   private static boolean isBeanMethod(Method method) {
@@ -150,18 +151,18 @@ final class PlainTypes {
     return method.getName().equals("equals") && !Modifier.isFinal(method.getModifiers());
   }
 
-  /** A mark on a parameter can make Jackson call this in place of the canonical constructor. */
-  private static boolean isUnmarked(Executable executable) {
-    return marks(executable).isEmpty()
-        && Stream.of(executable.getParameters()).allMatch(it -> marks(it).isEmpty());
+  /** An annotated parameter can make Jackson call this in place of the canonical constructor. */
+  private static boolean isUnannotated(Executable executable) {
+    return jacksonAnnotations(executable).isEmpty()
+        && Stream.of(executable.getParameters()).allMatch(it -> jacksonAnnotations(it).isEmpty());
   }
 
   /** The annotations that Jackson reads: its own, bundles of them, and those of JavaBeans. */
-  private static Set<Annotation> marks(AnnotatedElement element) {
+  private static Set<Annotation> jacksonAnnotations(AnnotatedElement element) {
     return Stream.of(element.getAnnotations())
         .filter(
-            mark -> {
-              Class<?> type = mark.annotationType();
+            annotation -> {
+              Class<?> type = annotation.annotationType();
               return isJacksons(type)
                   || type.getName().startsWith("java.beans.")
                   || type.isAnnotationPresent(JacksonAnnotationsInside.class);

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A standby's thread, against a port that the test plays. */
+/** Tests the monitor against a fake leader port. */
 class CrashMonitorTest implements Election {
   private static final int LONG_MILLIS = 30_000;
   private static final Candidate ANN = new Candidate("ann", "");

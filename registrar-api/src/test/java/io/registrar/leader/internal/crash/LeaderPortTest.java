@@ -20,7 +20,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The port, as a standby's connection finds it. */
 class LeaderPortTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 

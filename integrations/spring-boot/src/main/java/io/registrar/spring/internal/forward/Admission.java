@@ -10,8 +10,9 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A request that has entered the {@link WriteGate}, and leaves it once. An asynchronous one is
- * watched in every way, because Tomcat may never report it complete if its client has gone.
+ * Ensures that an admitted request leaves the {@link WriteGate} exactly once. An asynchronous
+ * request also leaves on a timeout or error, because Tomcat may never report it complete if its
+ * client has disconnected.
  */
 final class Admission implements AsyncListener {
   private static final String ATTRIBUTE = Admission.class.getName();

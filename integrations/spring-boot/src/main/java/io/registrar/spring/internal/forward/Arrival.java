@@ -10,10 +10,10 @@ import org.springframework.http.MediaType;
 import org.springframework.util.unit.DataSize;
 
 /**
- * A writing request that came to a standby.
+ * A write request that a standby has received.
  *
- * @param original as the server made it, because the leader's filters will do to it again what
- *     these have done
+ * @param original the unwrapped request, which is what gets forwarded, because the leader runs the
+ *     same filters again
  */
 record Arrival(
     HttpServletRequest original, KeptBody body, StandbyRequest request, StandbyResponse response) {
@@ -27,7 +27,10 @@ record Arrival(
         original, body, new StandbyRequest(original, body, formats), new StandbyResponse(response));
   }
 
-  /** For a reading request that a filter has made a writing one. Nothing has kept a body. */
+  /**
+   * Wraps a read request that a filter has turned into a write. Returns empty if it has a body,
+   * because that was not buffered.
+   */
   static Optional<Arrival> late(HttpServletRequest filtered, HttpServletResponse response) {
     HttpServletRequest original = unwrapped(filtered);
     var none = new BodyBudget(DataSize.ofBytes(0));

@@ -15,14 +15,14 @@ import org.springframework.http.MediaType;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Meets a writing request before any other filter. On a standby, it keeps what they will consume.
- * On a leader, it only makes a stop wait until the request has passed them.
+ * Handles write requests before the application's filters. On a standby, it buffers the body that
+ * they read. On a leader, it only makes a shutdown wait until the request has passed them.
  */
 final class ArrivalFilter extends OncePerRequestFilter {
   /** The request's {@link Arrival}. */
   static final String ARRIVAL = Arrival.class.getName();
 
-  /** Present from when the {@link WriteGate} expects the request until it gets there. */
+  /** This attribute is set while the {@link WriteGate} expects the request. */
   static final String INVITED = ARRIVAL + ".invited";
 
   private static final Logger LOG = LoggerFactory.getLogger(ArrivalFilter.class);

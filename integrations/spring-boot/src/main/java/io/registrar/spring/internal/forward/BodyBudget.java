@@ -6,7 +6,7 @@ import org.springframework.util.unit.DataSize;
  * The bytes that all {@link KeptBody kept bodies} of an instance may hold together. Thread-safe.
  */
 final class BodyBudget {
-  /** Not counted, so that one client's large body does not get everybody's small ones refused. */
+  /** This many bytes of each body are not counted, so a large body cannot starve small ones. */
   static final int FREE = 16 * 1024;
 
   private static final int LONGEST_ARRAY = Integer.MAX_VALUE - 8;
@@ -28,7 +28,7 @@ final class BodyBudget {
     return (int) limit + FREE;
   }
 
-  /** Whether a body may change its size so. It may always shrink. */
+  /** Reserves or frees bytes for a resized buffer. Returns false if that exceeds the limit. */
   synchronized boolean resize(long from, long to) {
     long more = Math.max(0, to - FREE) - Math.max(0, from - FREE);
     if (taken + more > limit) {

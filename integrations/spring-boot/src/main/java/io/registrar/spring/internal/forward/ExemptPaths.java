@@ -22,7 +22,7 @@ final class ExemptPaths {
   private final SingletonSupplier<List<String>> patterns;
 
   ExemptPaths(List<String> given, ApplicationContext context) {
-    // Late, because filters are made before the endpoints and the ports are known.
+    // This is lazy, because filters are created before the endpoints and ports are known.
     patterns =
         SingletonSupplier.of(() -> Stream.concat(given.stream(), ofActuator(context)).toList());
   }

@@ -20,7 +20,7 @@ final class FailedForwards {
 
   private final AtomicReference<@Nullable Failure> last = new AtomicReference<>();
 
-  /** Only a failed connection counts: in each hand-over, nobody takes writes for a while. */
+  /** Records connection failures only, because refusals are normal during a handover. */
   void note(String host, UnavailableException why) {
     if (!(why.getCause() instanceof IOException)) {
       return;

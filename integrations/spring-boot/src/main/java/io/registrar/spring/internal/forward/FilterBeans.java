@@ -21,7 +21,7 @@ import org.springframework.http.MediaType;
  * application without the servlet API must be able to load when it stops.
  */
 final class FilterBeans {
-  /** Comes before every filter that has only an order, even the highest. */
+  /** Registers a filter ahead of all that are merely {@code Ordered}, whatever their order. */
   static final class First extends FilterRegistrationBean<Filter> implements PriorityOrdered {
     First(Filter filter, int place) {
       super(filter);
@@ -30,7 +30,7 @@ final class FilterBeans {
     }
   }
 
-  /** Before security, because the question carries no login. */
+  /** Runs before the security filters, because a standby's preflight request has no credentials. */
   @Bean
   FilterRegistrationBean<Filter> registrarLeadQuestionFilter(WriteGate gate) {
     return new First(new LeadQuestion(gate), 0);

@@ -15,13 +15,13 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
 /**
- * A form, for a standby's filters to find a token or a login in. What is malformed is left out, and
- * the leader's server judges it.
+ * A parsed form, in which a standby's filters can find a CSRF token or credentials. Malformed
+ * fields are skipped; the leader's server validates the original body.
  */
 record FormBody(Map<String, List<String>> fields, List<Part> parts) {
   static final FormBody EMPTY = new FormBody(Map.of(), List.of());
 
-  /** As many as servers accept. An empty field takes two bytes of a body, and far more heap. */
+  /** Matches the servers' own limit. An empty field takes two bytes to send, but far more heap. */
   static final int MOST_FIELDS = 10_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(FormBody.class);

@@ -39,7 +39,7 @@ record ForwardedBody(Arrival arrival) {
     request.setEntity(new EntityTemplate(length, null, null, whole));
   }
 
-  /** No header announces a body in HTTP/2, or one that the server itself unpacks. */
+  /** Peeks for a body. HTTP/2 bodies, and those the server decompresses, may have no header. */
   private static boolean hasMore(PushbackInputStream body) throws IOException {
     int first = body.read();
     if (first >= 0) {

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /** A client's request on its way to the leader. */
 final class ForwardedRequest {
-  /** The headers that belong to one connection, in either direction. */
+  /** The hop-by-hop and framing headers, which are not copied in either direction. */
   static final Set<String> OF_ONE_CONNECTION =
       Set.of(
           "connection",
@@ -72,7 +72,7 @@ final class ForwardedRequest {
     return authority.replaceFirst(":[0-9]*$", "").toLowerCase(Locale.ROOT);
   }
 
-  /** Why the leader could not get the request as it came. */
+  /** Returns the error to answer with if the request cannot be forwarded unchanged. */
   Optional<Problem> refusal(URI leader) {
     if (filtered.getAttribute("jakarta.servlet.request.X509Certificate") != null) {
       return Optional.of(CERTIFICATE);

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes a request on to the leader, and holds it until there is one. */
+/** Forwards a request to the leader. If there is none, it retries for a limited time. */
 final class Forwarder {
   static final Problem NO_LEADER =
       Problem.unchanged(503, "No leader can take the request for now. Try again.");
@@ -48,9 +48,10 @@ final class Forwarder {
   }
 
   /**
-   * Answers the request, unless this instance takes it meanwhile.
+   * Forwards the request and sends the response, unless this instance becomes leader first.
    *
-   * @return whether {@code entersHere} has said yes
+   * @param entersHere tries to admit the request locally, before each attempt to forward it
+   * @return true if this instance now leads, and must serve the request
    */
   boolean forwardUnless(
       BooleanSupplier entersHere, ForwardedRequest request, HttpServletResponse response)
@@ -115,7 +116,7 @@ final class Forwarder {
     try (LeaderConnection connection =
         connections.invitedBy(address, request.host(), request.contextPath())) {
       if (request.relay(connection, response)) {
-        waiting.moved();
+        waiting.leaderAnswered();
         failed.passed(request.host());
       }
     }

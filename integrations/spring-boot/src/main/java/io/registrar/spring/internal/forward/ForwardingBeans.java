@@ -18,9 +18,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/**
- * The entrance of this package. It sets up forwarding if {@code registrar.forward.enabled} asks.
- */
+/** Configures forwarding if {@code registrar.forward.enabled} is true. */
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass(name = "org.springframework.web.servlet.DispatcherServlet")
 @Conditional(ForwardingBeans.Asked.class)
@@ -64,7 +62,7 @@ public final class ForwardingBeans {
     return new FailedForwards();
   }
 
-  /** Apart from the filters, which the web server makes before the elector should exist. */
+  /** This is a separate bean, because the filters are created before the elector should exist. */
   @Bean
   @Lazy(false) // no bean asks for it
   InitializingBean registrarForwardWarnings(LeaderElector elector, FailedForwards failed) {

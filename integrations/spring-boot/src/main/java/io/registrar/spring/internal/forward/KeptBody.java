@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request's body as a standby's filters read it. What they have read is kept, so that the leader
- * can get the bytes as they arrived. Beyond the budget they can read on, but nothing is kept.
+ * Buffers a request's body as a standby's filters read it, so that it can be forwarded unchanged.
+ * If it exceeds the budget, the buffer is dropped, but the filters can go on reading.
  */
 final class KeptBody extends ServletInputStream {
   private static final Problem TOO_LARGE =
@@ -85,12 +85,12 @@ final class KeptBody extends ServletInputStream {
     return loss == null ? Optional.of(ByteBuffer.wrap(kept, 0, size)) : Optional.empty();
   }
 
-  /** What was kept, and then the rest as it arrives. */
+  /** Returns a stream of the buffered bytes, followed by the unread rest of the body. */
   InputStream fromTheStart() throws IOException {
     return new SequenceInputStream(new ByteArrayInputStream(kept, 0, size), claim());
   }
 
-  /** Gives up what was kept, and keeps no more. */
+  /** Frees the buffer and stops buffering. */
   synchronized void release() {
     budget.resize(kept.length, 0);
     kept = new byte[0];
@@ -132,7 +132,7 @@ final class KeptBody extends ServletInputStream {
     size += length;
   }
 
-  /** By what has arrived, since a client can announce any length and then send nothing. */
+  /** Grows the buffer as data arrives, since a client can announce any length and send nothing. */
   private boolean grow(long needed) {
     long announced = request.getContentLengthLong();
     long most = Math.min(budget.largest(), announced < needed ? Long.MAX_VALUE : announced);

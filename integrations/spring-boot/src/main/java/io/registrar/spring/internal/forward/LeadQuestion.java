@@ -8,8 +8,9 @@ import java.io.IOException;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Tells a standby whether to send its request here. Asking first, on the same connection, finds a
- * dead connection and a paused, deposed or stopping leader while nothing has been sent.
+ * Answers the preflight request by which a standby asks whether to forward a write here. It uses
+ * the write's connection, and so detects a dead connection or a paused, deposed or stopping leader
+ * while a retry is still safe.
  *
  * <p>Instances of different versions talk to each other, so the header and its values must stay.
  */

@@ -52,7 +52,7 @@ final class LeaderConnection implements AutoCloseable {
 
   /**
    * @param serverName the name whose certificate the leader must show; empty for its address
-   * @param keep is told when a request is over; takes it for another, or returns false
+   * @param keep is called on close, and returns true if it has pooled the connection for reuse
    */
   LeaderConnection(URI leader, String serverName, LeaderTls tls, Predicate<LeaderConnection> keep)
       throws IOException {
@@ -114,7 +114,10 @@ final class LeaderConnection implements AutoCloseable {
     return socket.silence();
   }
 
-  /** A slow upload fits into the kernel's buffers, and is never kept waiting. Thread-safe. */
+  /**
+   * Whether a request is being sent. A slow upload fits into the kernel's buffers, so {@link
+   * #silence} alone would not reveal a hung leader. Thread-safe.
+   */
   boolean isSending() {
     return sending;
   }

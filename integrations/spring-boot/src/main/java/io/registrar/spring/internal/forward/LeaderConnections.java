@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds a connection on which the leader has just asked for a request. Thread-safe. */
+/**
+ * Pools connections to the leader, and asks the {@link LeadQuestion} before each use. Thread-safe.
+ */
 final class LeaderConnections implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderConnections.class);
   private static final int MOST_IDLE = 64;
@@ -67,7 +69,10 @@ final class LeaderConnections implements AutoCloseable {
     return List.copyOf(inUse);
   }
 
-  /** Any reaction shows that it is not: an instance that is stopping refuses connections. */
+  /**
+   * Whether a probe times out or finds no route. A refused connection does not count, because an
+   * instance that shuts down gracefully refuses new ones.
+   */
   boolean isHung(URI instance) {
     try (LeaderConnection question = new LeaderConnection(instance, "", tls, used -> false)) {
       question.ask("");
@@ -93,7 +98,7 @@ final class LeaderConnections implements AutoCloseable {
     return invited(connect(leader, serverName), leader, serverName, contextPath);
   }
 
-  /** Also drops those to a former leader. */
+  /** Takes a matching idle connection, and closes any to a former leader that it comes across. */
   private @Nullable LeaderConnection takeIdle(URI leader, String serverName) {
     for (LeaderConnection one : idle) {
       if (one.goesTo(leader, serverName) && idle.remove(one)) {

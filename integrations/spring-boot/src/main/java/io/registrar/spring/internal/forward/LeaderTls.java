@@ -60,7 +60,7 @@ final class LeaderTls {
     sockets(""); // a wrong bundle stops the start
   }
 
-  /** The name to ask the leader for in the handshake; empty for that of its address. */
+  /** Returns the SNI name for this host, or an empty string to use the leader's address. */
   String serverNameFor(String host) {
     return bundleOf(host).isEmpty() ? "" : host;
   }
@@ -98,7 +98,7 @@ final class LeaderTls {
       if (withOwnChain) {
         trust = trustIn(anchors(trust, from.get(from.size() - 1).getStores().getKeyStore()));
       }
-      // Without keys: the leader would take this instance's certificate for the client's login.
+      // Send no client certificate: the leader would take it for the end user's login.
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(null, trust, null);
       return new Sockets(from, tls.getSocketFactory());

@@ -9,9 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/**
- * What a request says about where it was sent, and from where: all that proxies' headers change.
- */
+/** The properties of a request that proxy headers can override. */
 record Origin(String scheme, boolean secure, String host, int port, String prefix, String client) {
   static Origin of(HttpServletRequest request) {
     return new Origin(
@@ -47,7 +45,7 @@ record Origin(String scheme, boolean secure, String host, int port, String prefi
     return port == defaultPort(scheme) ? name : name + ":" + port;
   }
 
-  /** Each component as a word, spelt alike whoever has parsed it. Other versions read these. */
+  /** Returns the normalized, URL-encoded components. Other releases read this format. */
   List<String> words() {
     return Stream.of(scheme, secure, host, port, prefix, client)
         .map(value -> String.valueOf(value).toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", ""))

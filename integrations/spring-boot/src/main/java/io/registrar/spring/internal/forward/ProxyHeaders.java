@@ -14,10 +14,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Keeps the headers of proxies from gaining trust, since a leader may trust a standby's address
- * more than a client's. Where Tomcat judges addresses, the standby removes what that has ignored.
- * For any other judge, it says what it has believed, and the leader refuses a request if it
- * believes more. That header can only get a request refused, so it needs no trust itself.
+ * Prevents clients from spoofing proxy headers through a standby, whose address the leader may
+ * trust. If Tomcat decides which proxies to trust, the standby strips the headers that Tomcat
+ * ignored. To cover other mechanisms, it sends the {@link Origin} that it resolved, and the leader
+ * refuses the request if it has honoured a header that the standby ignored. Forging that origin can
+ * only get a request refused.
  */
 final class ProxyHeaders {
   private static final String BELIEVED = "Registrar-Origin";
@@ -51,7 +52,7 @@ final class ProxyHeaders {
     return servesTls || request.getAttribute("jakarta.servlet.request.cipher_suite") != null;
   }
 
-  /** On the standby. */
+  /** On the standby, strips untrusted proxy headers, and adds the client's address and origin. */
   void adjust(HttpMessage toSend, HttpServletRequest original, HttpServletRequest filtered) {
     Origin believed = Origin.of(filtered);
     List<String> names =
@@ -59,7 +60,7 @@ final class ProxyHeaders {
     if (filtered.getAttribute(JUDGED) != null && filtered.getAttribute(TRUSTED) == null) {
       boolean filtersBelieve = !believed.equals(Origin.of(original));
       for (String name : names) {
-        // Spring's ForwardedHeaderFilter believes everybody, and hides what it has believed.
+        // Spring's ForwardedHeaderFilter trusts every client, and hides the headers it applied.
         if (!isOfSources(name) && !(filtersBelieve && filtered.getHeader(name) == null)) {
           toSend.removeHeaders(name);
         }
@@ -71,14 +72,14 @@ final class ProxyHeaders {
     }
     toSend.removeHeaders(BELIEVED);
     if (!names.isEmpty()) {
-      // A filter that counts the hops finds one more on the leader, and so another client.
+      // A filter that counts hops sees one more on the leader, and resolves a different client.
       boolean counted = !believed.client().equals(original.getRemoteAddr());
       Origin told = counted ? believed.withClient(ANY_CLIENT) : believed;
       toSend.addHeader(BELIEVED, String.join(",", told.words()));
     }
   }
 
-  /** On the leader: whether it has believed something that the standby has not. */
+  /** On the leader, returns whether it has honoured a proxy header that the standby ignored. */
   boolean gainedTrust(HttpServletRequest filtered) {
     HttpServletRequest original = Arrival.unwrapped(filtered);
     String told = original.getHeader(BELIEVED);
@@ -104,7 +105,7 @@ final class ProxyHeaders {
     return name.equalsIgnoreCase(SOURCES) || name.equalsIgnoreCase(tomcatSources);
   }
 
-  /** A leader that trusts this instance then stops at the client, whatever that wrote there. */
+  /** Appends the client's real address, so that the leader ignores forged entries before it. */
   private static void append(HttpMessage toSend, String name, String client) {
     Stream<String> earlier = Arrays.stream(toSend.getHeaders(name)).map(Header::getValue);
     String all = Stream.concat(earlier, Stream.of(client)).collect(Collectors.joining(", "));

@@ -18,15 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a standby out of order while the leader's address accepts no TCP connection. A dead leader
- * is named until its lease ends, so only one that stays unreachable for longer counts. An instance
- * that has never reached a leader has no such doubt in its favour.
+ * Takes a standby out of order while the leader's address accepts no TCP connection. The election
+ * reports a dead leader until its lease expires, so there is a grace period. An instance that has
+ * never reached a leader gets none.
  */
 final class ReachMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReachMonitor.class);
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
-  /** So that a new instance is judged before a rollout's gate asks it. */
+  /** The first checks are frequent, to have a result before a rollout checks readiness. */
   private static final Duration FIRST_PERIOD = Duration.ofMillis(100);
 
   /** Longer than a failover takes with default settings. */

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the wait for a leader that has been silent for too long, or that has been replaced and is
- * hung. One that was replaced and still answers a question may finish its requests.
+ * Aborts forwarded requests whose leader has timed out, or has been replaced and is hung. A former
+ * leader that still answers a probe may finish its requests.
  */
 final class SilenceMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SilenceMonitor.class);
@@ -60,7 +60,7 @@ final class SilenceMonitor implements AutoCloseable {
     }
   }
 
-  /** Not those whose answer has come, and waits for a slow client. */
+  /** Returns the connections that send to the leader or wait for it. */
   private Stream<LeaderConnection> unfinished() {
     return Stream.concat(
         silentFor(LOOK), connections.inUse().stream().filter(LeaderConnection::isSending));

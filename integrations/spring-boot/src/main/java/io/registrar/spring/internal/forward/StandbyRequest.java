@@ -27,8 +27,8 @@ import org.springframework.http.MediaType;
 import org.springframework.util.StringUtils;
 
 /**
- * A request as a standby's filters see it. Every way to its body leads through the {@link
- * KeptBody}, so fields and parts are parsed here: the server would do it past any wrapper.
+ * A request as a standby's filters see it. All reads of its body must go through the {@link
+ * KeptBody}, so it parses fields and parts itself: the server's parser would bypass the wrapper.
  */
 final class StandbyRequest extends HttpServletRequestWrapper {
   private final KeptBody body;
@@ -46,12 +46,15 @@ final class StandbyRequest extends HttpServletRequestWrapper {
     this.formats = formats;
   }
 
-  /** If so, a controller must not get this request: the server has not applied its limits. */
+  /**
+   * Whether this wrapper has parsed the form. If so, the request must not reach a controller,
+   * because the server has not applied its limits.
+   */
   boolean wasParsedHere() {
     return form != null;
   }
 
-  /** For the server's request for an error page, in which it would parse the body again. */
+  /** Wraps an error dispatch with the parsed form, so the server does not parse the body again. */
   StandbyRequest again(HttpServletRequest forErrorPage) {
     var again = new StandbyRequest(forErrorPage, body, formats);
     again.form = form;
@@ -59,7 +62,7 @@ final class StandbyRequest extends HttpServletRequestWrapper {
     return again;
   }
 
-  /** Leaves what is still unread to the server, as on a leader. */
+  /** Stops buffering, and lets the server parse a body that is still unread, as on a leader. */
   void stayHere() {
     staysHere = true;
     body.release();

@@ -11,8 +11,8 @@ import java.io.Writer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response as a standby's filters see it. The leader's answer has passed the same filters
- * there, so it goes past these, and what they would add to it is dropped.
+ * The response as a standby's filters see it. After {@link #bypass}, their output is discarded,
+ * because the same filters have already processed the response on the leader.
  */
 final class StandbyResponse extends HttpServletResponseWrapper {
   private @Nullable PrintWriter writer;

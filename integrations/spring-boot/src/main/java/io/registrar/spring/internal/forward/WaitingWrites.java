@@ -21,7 +21,7 @@ final class WaitingWrites {
 
   private final int limit;
   private final Semaphore places;
-  private volatile long lastMoved = System.nanoTime();
+  private volatile long lastProgress = System.nanoTime();
 
   WaitingWrites(int limit) {
     this.limit = limit;
@@ -51,14 +51,15 @@ final class WaitingWrites {
   /** Whether the caller may wait. If so, {@link #leave} must follow. */
   boolean enter() throws InterruptedException {
     if (places.availablePermits() == limit) {
-      moved();
+      lastProgress = System.nanoTime();
     }
-    return places.tryAcquire(lastMoved + STALLED_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS);
+    return places.tryAcquire(
+        lastProgress + STALLED_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS);
   }
 
   /** Notes that the leader has answered a request. */
-  void moved() {
-    lastMoved = System.nanoTime();
+  void leaderAnswered() {
+    lastProgress = System.nanoTime();
   }
 
   void leave() {

@@ -34,7 +34,7 @@ final class WatchedSocket extends Socket {
   void giveUp(String why) {
     givenUp = why;
     try (this) {
-      setSoLinger(true, 0); // what is still unsent stays so
+      setSoLinger(true, 0); // discards unsent data
     } catch (IOException e) {
       LOG.debug("the connection had ended already", e);
     }

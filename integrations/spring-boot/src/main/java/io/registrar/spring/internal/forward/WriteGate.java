@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 public final class WriteGate {
   private static final Logger LOG = LoggerFactory.getLogger(WriteGate.class);
 
-  /** A standby that was told to send its request does so at once, unless it has died. */
+  /** How long an invited request is awaited. A standby sends it at once, unless it has died. */
   private static final long ARRIVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private static final long LOOK_MILLIS = 20;
@@ -29,7 +29,10 @@ public final class WriteGate {
     this.linger = linger;
   }
 
-  /** Whether a request may come, from a standby or through the filters. If so, a stop waits. */
+  /**
+   * Announces a request from a standby or the local filters, so that a shutdown waits for it.
+   * Returns false if this instance is stopping or does not lead.
+   */
   synchronized boolean invite() {
     if (closing || !leads.getAsBoolean()) {
       return false;
@@ -76,7 +79,7 @@ public final class WriteGate {
     return running == 0 && !expects();
   }
 
-  /** Admits no more, and lets the admitted finish. */
+  /** Stops admitting requests, and waits up to the drain timeout for those in flight. */
   public void closeAndDrain() {
     long begun = System.nanoTime();
     while (!closeAndIsIdle()) {

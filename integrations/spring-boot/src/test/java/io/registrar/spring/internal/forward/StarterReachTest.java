@@ -70,7 +70,7 @@ class StarterReachTest {
           await().atMost(LONG).until(() -> standby.health().isInOrder());
           server.accept().close();
         }
-        // As when a leader dies, which its lease outlasts.
+        // This resembles a dead leader whose lease has not expired yet.
         await().during(Duration.ofSeconds(5)).until(() -> standby.health().isInOrder());
       }
     }
