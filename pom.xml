@@ -837,6 +837,36 @@
                 <id>javadoc</id>
                 <goals><goal>jar</goal></goals>
               </execution>
+              <execution>
+                <!-- The Javadoc of all modules, for bin/site and bin/release. Elsewhere, internal types are @hidden. -->
+                <id>default-cli</id>
+                <configuration>
+                  <overview>${maven.multiModuleProjectDirectory}/registrar-api/src/main/javadoc/overview.html</overview>
+                  <excludePackageNames>*.internal:*.internal.*:io.registrar.cli:io.registrar.cli.*:io.registrar.login:io.registrar.tck.history:io.registrar.tck.network:io.registrar.tck.report</excludePackageNames>
+                  <groups>
+                    <group>
+                      <title>Start here</title>
+                      <packages>io.registrar:io.registrar.leader:io.registrar.record:io.registrar.watch:io.registrar.testing</packages>
+                    </group>
+                    <group>
+                      <title>Operating and integrating</title>
+                      <packages>io.registrar.admin:io.registrar.snapshot:io.registrar.micrometer:io.registrar.guice:io.registrar.shedlock:io.registrar.spark:io.registrar.spring</packages>
+                    </group>
+                    <group>
+                      <title>Storages</title>
+                      <packages>io.registrar.jdbc:io.registrar.leveldb:io.registrar.zookeeper:io.registrar.memory:io.registrar.log*</packages>
+                    </group>
+                    <group>
+                      <title>Agents</title>
+                      <packages>io.registrar.operation:io.registrar.failover</packages>
+                    </group>
+                    <group>
+                      <title>Backend authors</title>
+                      <packages>io.registrar.spi*:io.registrar.tck*:io.registrar.disk</packages>
+                    </group>
+                  </groups>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>

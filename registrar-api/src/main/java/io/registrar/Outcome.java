@@ -41,7 +41,9 @@ public sealed interface Outcome<R> {
       throw new Refusal(cause, reason);
     }
 
-    /** See {@link Refusal#keyWasUsed()}. */
+    /** See {@link Refusal#keyWasUsed()}.
+ * @since 1.1.0
+ */
     public boolean keyWasUsed() {
       return Refusal.keyWasUsed(cause, reason);
     }

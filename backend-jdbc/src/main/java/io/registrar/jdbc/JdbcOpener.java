@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.GrowingPause;
 import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.jdbc.internal.BoundedConnection;
@@ -41,7 +42,7 @@ final class JdbcOpener {
     RightsMonitor rights = new RightsMonitor(database);
     try {
       DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
-      GrowingPause pause = new GrowingPause();
+      GrowingPause pause = GrowingPause.forTakeover();
       @Nullable SQLException earlier = null;
       while (true) {
         try {

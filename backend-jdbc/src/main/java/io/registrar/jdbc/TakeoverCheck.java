@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.GrowingPause;
 import io.registrar.internal.Daemons;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Sql;
@@ -25,7 +26,7 @@ final class TakeoverCheck {
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
   private final Database database;
-  private final GrowingPause pause = new GrowingPause();
+  private final GrowingPause pause = GrowingPause.forTakeover();
   private Deadline due = Deadline.after(Duration.ZERO);
   private @Nullable Thread running;
   private @Nullable Failed failed;

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
  *
  * @param text the line, without surrounding white space
  * @param origin its number and file, for messages
+ * @hidden
  */
 public record FlagLine(String text, String origin) {
   private static final Pattern QUOTED = Pattern.compile("([\"'])(.*)\\1");

@@ -1,5 +1,6 @@
 package io.registrar.leader;
 
+import io.registrar.internal.GrowingPause;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -8,25 +9,21 @@ import java.util.concurrent.TimeUnit;
  * thread-safe.
  */
 final class Backoff {
-  private static final long FIRST_MILLIS = 250;
-
-  /** The longest pause is short, because the cluster may have no leader meanwhile. */
-  private static final long MAX_MILLIS = 2_000;
+  
 
   private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private long ceiling = FIRST_MILLIS;
+  private final GrowingPause pause = GrowingPause.forTakeover();
 
   long nextMillis() {
-    long millis = ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling + 1);
-    ceiling = Math.min(2 * ceiling, MAX_MILLIS);
-    return millis;
+    long ceiling = pause.next().toMillis();
+return ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling + 1);
   }
 
   /** Resets the backoff after a long term. */
   void led(long nanos) {
     if (nanos >= STEADY_NANOS) {
-      ceiling = FIRST_MILLIS;
+      pause.reset();
     }
   }
 }

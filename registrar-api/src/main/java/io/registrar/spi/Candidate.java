@@ -25,7 +25,9 @@ public record Candidate(String id, String address) {
     }
   }
 
-  /** The application that this master has named with {@code ElectorBuilder.application}, if any. */
+  /** The application that this master has named with {@code ElectorBuilder.application}, if any.
+ * @since 1.2.0
+ */
   public Optional<String> application() {
     return MasterIds.applicationOf(id);
   }

@@ -14,6 +14,7 @@ package io.registrar.log.paxos;
  * @param status the interval between status messages to each peer
  * @param silence the time after which an unresponsive incarnation may be replaced
  * @param feedSilence the time after which a silent learner no longer delays truncation
+ * @hidden
  */
 public record Timing(
     int heartbeat,

@@ -1,5 +1,6 @@
 package io.registrar.internal.follow;
 
+import io.registrar.internal.GrowingPause;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.calls.Place;
 import io.registrar.internal.recovery.KnownRecords;
@@ -66,7 +67,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private long brokenAt = -1;
   private long readAt = System.nanoTime() - REREAD_PERIOD.toNanos();
-  private Duration repairWait = FIRST_REPAIR_WAIT;
+  private final GrowingPause repairWait = new GrowingPause(FIRST_REPAIR_WAIT, LONGEST_REPAIR_WAIT);
   private boolean sparing;
   private boolean feedWorked;
 
@@ -221,8 +222,8 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
       logIfNew(found, e, standing);
       report(found);
       abandon(Stage.AWAITING_REPAIR, found.explanation(), true);
-      follower.awaitRepair(found, Deadline.after(repairWait), this::report);
-      repairWait = Collections.min(List.of(repairWait.multipliedBy(2), LONGEST_REPAIR_WAIT));
+      follower.awaitRepair(found, Deadline.after(repairWait.next()), this::report);
+      
       enter(Stage.GIVEN_UP, found.explanation());
     }
   }
@@ -253,7 +254,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
       feedWorked = false;
       from = Optional.of(reader.readAll(reader.backgroundTimeout(), ahead::begin));
       brokenAt = -1;
-      repairWait = FIRST_REPAIR_WAIT;
+      repairWait.reset();
       thread.report(new StandingEvent.RecordsRead(readAt));
     }
     enter(Stage.FOLLOWING, work.whyNone);

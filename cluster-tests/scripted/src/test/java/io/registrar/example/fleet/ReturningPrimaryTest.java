@@ -91,7 +91,7 @@ class ReturningPrimaryTest {
 
   /** Both are stopped before, and run afterwards. */
   private static void makePair(PostgresServer primary, PostgresServer standby) throws Exception {
-    standby.follow(primary);
+    standby.follow(primary, primary.address().getPort());
     primary.resume();
     standby.resume();
   }
