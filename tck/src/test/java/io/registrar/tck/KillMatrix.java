@@ -238,7 +238,7 @@ final class KillMatrix {
     ROWS.add(new Row(rule, storage, fault));
   }
 
-  /** The table of docs/kill-matrix.md. */
+  /** The table of tck/README.md. */
   static String markdown() {
     StringBuilder table =
         new StringBuilder("| rule | broken storage | what is broken |\n|---|---|---|\n");

@@ -26,7 +26,7 @@ class EmbeddingDocsTest {
           "reading.md",
           "elector.md",
           "periodic-work.md",
-          "packaging.md");
+          "testing-your-program.md");
   private static final Path SOURCE = Path.of("src/main/java");
   private static final Path TESTS = Path.of("src/test/java");
   private static final Path FLAGS = Path.of("../feature-flags/src");
