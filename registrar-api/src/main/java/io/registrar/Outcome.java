@@ -41,9 +41,11 @@ public sealed interface Outcome<R> {
       throw new Refusal(cause, reason);
     }
 
-    /** See {@link Refusal#keyWasUsed()}.
- * @since 1.1.0
- */
+    /**
+     * See {@link Refusal#keyWasUsed()}.
+     *
+     * @since 1.1.0
+     */
     public boolean keyWasUsed() {
       return Refusal.keyWasUsed(cause, reason);
     }

@@ -43,8 +43,9 @@ public final class Refusal extends Exception {
   /**
    * The category of the refusal, as in {@link Outcome.Refused#cause}. It is unrelated to {@link
    * #getCause}, which is always null: no other exception lies behind a refusal.
- * @since 1.1.0
- */
+   *
+   * @since 1.1.0
+   */
   public Cause cause() {
     return reason;
   }
@@ -60,8 +61,9 @@ public final class Refusal extends Exception {
    * Whether this is the {@link Cause#CONFLICT} of a {@link RequestKey}, and not the operation's
    * own. A request under that key has taken effect, but it had another fingerprint, or its result
    * cannot be read. The operation has not run.
- * @since 1.1.0
- */
+   *
+   * @since 1.1.0
+   */
   public boolean keyWasUsed() {
     return keyWasUsed(reason, getMessage());
   }

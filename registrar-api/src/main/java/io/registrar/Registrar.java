@@ -266,9 +266,11 @@ public final class Registrar implements AutoCloseable {
     return inner.terminated();
   }
 
-  /** Whether the registrar has ended; true by the time that {@link #terminated} completes.
- * @since 1.1.0
- */
+  /**
+   * Whether the registrar has ended; true by the time that {@link #terminated} completes.
+   *
+   * @since 1.1.0
+   */
   public boolean hasTerminated() {
     return inner.hasTerminated();
   }

@@ -80,9 +80,11 @@ public final class RegistrarOptions {
     return settings.storeTimeout;
   }
 
-  /** How long an operation may block before the registrar gives up; empty if it never does.
- * @since 1.1.0
- */
+  /**
+   * How long an operation may block before the registrar gives up; empty if it never does.
+   *
+   * @since 1.1.0
+   */
   public Optional<Duration> operationLimit() {
     return Optional.ofNullable(settings.operationLimit);
   }
@@ -218,8 +220,9 @@ public final class RegistrarOptions {
      * RegistrarEndedException}, and never take effect. The stuck thread is not interrupted. With a
      * limit, {@link Registrar#applyAndWait} never runs an operation on the calling thread, which
      * could not be answered.
- * @since 1.1.0
- */
+     *
+     * @since 1.1.0
+     */
     public Builder operationLimit(Duration limit) {
       operationLimit = positive(limit, "limit for operations");
       return this;

@@ -53,8 +53,8 @@ public final class RegistryEdit {
    * registries that were restored from one backup give the same tokens.
    *
    * @throws Refusal with {@link Refusal.Cause#LIMIT} after 32,768 tokens in one operation
- * @since 1.2.0
- */
+   * @since 1.2.0
+   */
   public long fencingToken() throws Refusal {
     return draft.fencingToken();
   }

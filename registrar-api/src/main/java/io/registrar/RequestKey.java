@@ -92,8 +92,8 @@ public final class RequestKey {
    *     Iterable} such as a {@code JsonNode}, or a lambda, or is nested more than 1,000 deep; or if
    *     some of its content would not count, as that of a captured variable or of a class whose
    *     fields are all transient
- * @since 1.1.0
- */
+   * @since 1.1.0
+   */
   public static String fingerprintOf(@Nullable Object request) {
     return RequestFingerprint.of(request);
   }
@@ -102,8 +102,9 @@ public final class RequestKey {
    * This key, which also recognises a repeat by a receipt with that fingerprint, such as the text
    * that an earlier version of the program gave. A new receipt still gets the one from {@link #of}.
    * Each call adds one.
- * @since 1.1.0
- */
+   *
+   * @since 1.1.0
+   */
   public RequestKey alsoAccepting(String otherFingerprint) {
     List<String> more = Stream.concat(others.stream(), Stream.of(hash(otherFingerprint))).toList();
     return new RequestKey(id, fingerprint, more, kept);
@@ -140,8 +141,8 @@ public final class RequestKey {
    * be, with the modules of its codec. Only the codec is used; no record of the type is written.
    *
    * @throws IllegalArgumentException unless the type's codec is a {@link JsonCodec}
- * @since 1.2.0
- */
+   * @since 1.2.0
+   */
   public <R> Operation<R> once(RecordType<R> resultType, Operation<R> operation) {
     if (!(resultType.codec() instanceof JsonCodec)) {
       throw new IllegalArgumentException(

@@ -5,6 +5,7 @@ import java.util.Map;
 /**
  * [Internal] Lets the Spring Boot starter give the driver properties beside the URL, as a
  * connection pool does. They need no escaping, and show nowhere that options do.
+ *
  * @hidden
  */
 public final class DriverProperties {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * server has stopped reading, although the close was meant to unblock that writer.
  *
  * <p>Public only because the driver instantiates it by name.
+ *
  * @hidden
  */
 public final class EndableSockets extends SocketFactory {

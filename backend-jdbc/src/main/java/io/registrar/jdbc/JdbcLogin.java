@@ -5,6 +5,7 @@ import java.net.PasswordAuthentication;
 /**
  * [For embedders] Supplies the user and the password at every login, for those that rotate. Give it
  * to {@link JdbcStorageProvider#withLogin}, or declare it as a bean in Spring Boot.
+ *
  * @since 1.1.0
  */
 @FunctionalInterface

@@ -111,9 +111,11 @@ public final class JdbcStorageProvider implements StorageProvider {
                 "", Objects.requireNonNull(password.get(), "it returned null").toCharArray()));
   }
 
-  /** As {@link #withPassword}, for a user that changes too. A user in the URL may override it.
- * @since 1.1.0
- */
+  /**
+   * As {@link #withPassword}, for a user that changes too. A user in the URL may override it.
+   *
+   * @since 1.1.0
+   */
   public static JdbcStorageProvider withLogin(JdbcLogin login) {
     LoginSupply supply = new LoginSupply(Objects.requireNonNull(login, "login"));
     return new JdbcStorageProvider(URL, UnaryOperator.identity(), Optional.of(supply));

@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.GrowingPause;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.GrowingPause;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlFailures;

@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A failed write may or may not have reached the disk, yet LevelDB would continue. This storage
  * rejects all further reads and writes until it is reopened.
+ *
  * @hidden
  */
 public final class LevelDbStorage implements Storage, LocalFiles {

@@ -13,6 +13,7 @@ import org.iq80.leveldb.impl.Filename;
  * [Internal] Names LevelDB's files as the native library does, which {@link Filename} does not: it
  * writes numbers in the digits of the default locale. {@link PortLoader} makes the Java port call
  * this class instead, so it has all the methods that the port calls.
+ *
  * @hidden
  */
 public final class PortedFileNames {

@@ -5,7 +5,9 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
-/** [Internal] The access control list of the nodes that we create.
+/**
+ * [Internal] The access control list of the nodes that we create.
+ *
  * @hidden
  */
 public enum Access {

@@ -96,7 +96,9 @@ class CheckoutScriptsTest {
   @Test
   void sourcesThatHaveChangedAreNamed() throws Exception {
     make(jar("0.2.0"));
-    Files.createDirectory(target.resolve("lib")); assertThat(start().err()).isEmpty(); Files.setLastModifiedTime(jar("0.2.0"), FileTime.from(Instant.EPOCH));
+    Files.createDirectory(target.resolve("lib"));
+    assertThat(start().err()).isEmpty();
+    Files.setLastModifiedTime(jar("0.2.0"), FileTime.from(Instant.EPOCH));
     ProcessResult ran = start();
     assertThat(ran.err()).contains("the sources have changed since this was built");
     assertThat(ran.status()).isZero();

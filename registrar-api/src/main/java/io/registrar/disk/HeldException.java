@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * [Internal, kept for compatibility] An {@link OwnerFile} is held already, by another process or by
  * this one.
+ *
  * @hidden
  */
 public final class HeldException extends IOException {

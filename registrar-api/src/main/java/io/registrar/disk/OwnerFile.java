@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>On POSIX, a process that closes any descriptor of a file loses its locks on it. Within a
  * process, a file that is held must therefore not even be opened: not by a second holder, whichever
  * class loader it comes from, and not to read it either.
+ *
  * @hidden
  */
 public final class OwnerFile implements AutoCloseable {

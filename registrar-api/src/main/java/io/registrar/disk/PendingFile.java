@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Links are followed. A pipe, a device or {@code -} (standard output) is written to directly.
  *
  * <p>Used by one thread.
+ *
  * @hidden
  */
 public final class PendingFile implements AutoCloseable {

@@ -14,6 +14,7 @@ import java.util.List;
 /**
  * [Internal, kept for compatibility] Reads user-edited text files in UTF-8 or UTF-16, with or
  * without a byte-order mark.
+ *
  * @hidden
  */
 public final class SavedText {

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
  * thread-safe.
  */
 final class Backoff {
-  
 
   private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -17,7 +16,7 @@ final class Backoff {
 
   long nextMillis() {
     long ceiling = pause.next().toMillis();
-return ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling + 1);
+    return ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling + 1);
   }
 
   /** Resets the backoff after a long term. */

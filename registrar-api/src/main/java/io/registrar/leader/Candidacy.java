@@ -1,6 +1,5 @@
 package io.registrar.leader;
 
-import io.registrar.internal.GrowingPause;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.calls.Place;
 import io.registrar.internal.standing.Standing;

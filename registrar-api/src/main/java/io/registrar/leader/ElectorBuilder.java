@@ -123,8 +123,8 @@ public final class ElectorBuilder {
    *
    * @throws IllegalArgumentException if it has a control character, or more than 200 characters
    *     when it is encoded as in a URL
- * @since 1.2.0
- */
+   * @since 1.2.0
+   */
   public ElectorBuilder application(String name) {
     MasterIds.draw(Objects.requireNonNull(name, "name")); // so that a wrong name fails here
     application = name;
@@ -213,8 +213,8 @@ public final class ElectorBuilder {
    *     picks a free one. If standbys must connect to another address, as with a wildcard, add that
    *     after a comma: {@code 0.0.0.0:5052,master-1:5052}. Port 0 there means the listening port
    * @throws IllegalArgumentException if it is malformed, or standbys would be told a wildcard
- * @since 1.1.0
- */
+   * @since 1.1.0
+   */
   public ElectorBuilder crashDetection(String address) {
     crashDetection = Optional.of(CrashAddress.parse(Objects.requireNonNull(address, "address")));
     return this;

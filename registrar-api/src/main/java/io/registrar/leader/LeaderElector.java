@@ -83,8 +83,9 @@ public class LeaderElector implements AutoCloseable {
   /**
    * As {@link #on(String, Path, Map)}, for a provider that the application has made, such as one
    * that asks it for a database's password.
- * @since 1.1.0
- */
+   *
+   * @since 1.1.0
+   */
   public static ElectorBuilder on(
       StorageProvider storage, Path workDirectory, Map<String, String> options) {
     return new ElectorBuilder(storage, workDirectory, options);
@@ -165,8 +166,9 @@ public class LeaderElector implements AutoCloseable {
    * Whether the {@linkplain ElectorBuilder#address(CompletableFuture) address} is still to come.
    * This master cannot lead before that, so code that runs on the way there must not wait for the
    * lead. Does not block.
- * @since 1.3.0
- */
+   *
+   * @since 1.3.0
+   */
   public boolean awaitsAddress() {
     return loop.awaitsAddress();
   }
@@ -181,8 +183,9 @@ public class LeaderElector implements AutoCloseable {
    * operator. They name the calls of the embedder's code or of the storage that are blocked, or
    * have thrown within about the last minute, and a leader of {@linkplain
    * ElectorBuilder#application another application}. Does not block.
- * @since 1.2.0
- */
+   *
+   * @since 1.2.0
+   */
   public List<String> warnings() {
     return state.warnings();
   }
@@ -192,8 +195,8 @@ public class LeaderElector implements AutoCloseable {
    *
    * @param source gives a sentence for operators while something is wrong; it is called from any
    *     thread, and must neither block nor throw
- * @since 1.3.0
- */
+   * @since 1.3.0
+   */
   public void warnOf(Supplier<Optional<String>> source) {
     state.addedWarnings.add(Objects.requireNonNull(source, "source"));
   }
@@ -204,8 +207,8 @@ public class LeaderElector implements AutoCloseable {
    * leads or stands for election. Does not block.
    *
    * @param why a sentence for operators, without a full stop
- * @since 1.2.0
- */
+   * @since 1.2.0
+   */
   public Watch outOfOrder(String why) {
     return state.monitor.declare(why);
   }
@@ -216,8 +219,8 @@ public class LeaderElector implements AutoCloseable {
    * does not keep a master from losing the lead. Does not block.
    *
    * @return empty if this master does not lead, or has been told to give up the lead
- * @since 1.2.0
- */
+   * @since 1.2.0
+   */
   public Optional<Watch> holdLead() {
     return loop.holdLead();
   }
@@ -292,8 +295,8 @@ public class LeaderElector implements AutoCloseable {
    * @param position that of the client's last event, here or on the admin port's {@code /watch};
    *     empty for a new client
    * @throws IllegalArgumentException if it is no position
- * @since 1.2.0
- */
+   * @since 1.2.0
+   */
   public <V> Watch watchAfter(
       RecordType<V> type, String position, Consumer<Watch.Event<V>> listener) {
     var receiver =

@@ -37,8 +37,8 @@ public interface LeaderListener {
    * }</pre>
    *
    * @throws IllegalArgumentException if the pause is not positive
- * @since 1.3.0
- */
+   * @since 1.3.0
+   */
   static LeaderListener every(Duration pause, LeaderTask task) {
     return new PeriodicListener(pause, task);
   }

@@ -2,7 +2,9 @@ package io.registrar.leader;
 
 import io.registrar.Registrar;
 
-/** [For embedders] Work that the leader repeats; see {@link LeaderListener#every}.
+/**
+ * [For embedders] Work that the leader repeats; see {@link LeaderListener#every}.
+ *
  * @since 1.3.0
  */
 @FunctionalInterface

@@ -41,8 +41,9 @@ public final class SharedMemory {
   /**
    * Another way to the same registry and election, which can be cut off by itself. Open one master
    * through it to disconnect that master alone.
- * @since 1.2.0
- */
+   *
+   * @since 1.2.0
+   */
   public SharedMemory link() {
     return new SharedMemory(this);
   }

@@ -68,8 +68,9 @@ public final class JsonCodec<V> implements Codec<V> {
    *
    * <p>A module can change what is stored, so test it against a backup as you would a changed type.
    * Keep the result in a constant, because it has a mapper of its own.
- * @since 1.1.0
- */
+   *
+   * @since 1.1.0
+   */
   public JsonCodec<V> withModules(Module... more) {
     List<Module> all = Stream.concat(modules.stream(), List.of(more).stream()).toList();
     for (Module module : JacksonCodec.ignored(all)) {

@@ -84,8 +84,9 @@ public final class RecordType<V> {
    * read.
    *
    * <p>It works with any codec and changes nothing that is stored, so masters may differ in it.
- * @since 1.1.0
- */
+   *
+   * @since 1.1.0
+   */
   public RecordType<V> heldAsBytes() {
     return retainsValues() ? new RecordType<>(kind, codec, id, Retained.BYTES, expiring) : this;
   }
@@ -116,8 +117,8 @@ public final class RecordType<V> {
    *
    * @throws IllegalArgumentException if it is negative
    * @throws IllegalStateException unless {@link #expiring} came first
- * @since 1.1.0
- */
+   * @since 1.1.0
+   */
   public RecordType<V> withGrace(Duration afterTakeover) {
     if (afterTakeover.isNegative()) {
       throw new IllegalArgumentException("a grace must be zero or more; got " + afterTakeover);
@@ -132,8 +133,8 @@ public final class RecordType<V> {
    *
    * @param operation is given the expired value
    * @throws IllegalStateException unless {@link #expiring} came first
- * @since 1.1.0
- */
+   * @since 1.1.0
+   */
   public RecordType<V> onExpiry(Function<V, Operation<?>> operation) {
     return with(new Expiring<>(requireExpiry("onExpiry"), grace(), Optional.of(operation)));
   }
@@ -155,16 +156,20 @@ public final class RecordType<V> {
     return Optional.ofNullable(expiring).map(Expiring::when);
   }
 
-  /** What {@link #withGrace} was given; zero by default.
- * @since 1.1.0
- */
+  /**
+   * What {@link #withGrace} was given; zero by default.
+   *
+   * @since 1.1.0
+   */
   public Duration grace() {
     return expiring == null ? Duration.ZERO : expiring.grace;
   }
 
-  /** What {@link #onExpiry} was given, if anything.
- * @since 1.1.0
- */
+  /**
+   * What {@link #onExpiry} was given, if anything.
+   *
+   * @since 1.1.0
+   */
   public Optional<Function<V, Operation<?>>> operationOnExpiry() {
     return Optional.ofNullable(expiring).flatMap(Expiring::operation);
   }

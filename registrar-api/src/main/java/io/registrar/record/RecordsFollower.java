@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 
 /**
  * [Internal, kept for compatibility] Applies the batches that another process commits. Thread-safe.
+ *
  * @hidden
  */
 public final class RecordsFollower {

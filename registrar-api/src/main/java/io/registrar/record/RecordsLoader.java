@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * continues.
  *
  * <p>Used by one thread.
+ *
  * @hidden
  */
 public final class RecordsLoader {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
  * [Internal, kept for compatibility] Quarantine for undecodable records that were declared
  * dispensable. They are preserved byte for byte under a kind that is never decoded, and appear in
  * {@code Registry.stored()}.
+ *
  * @hidden
  */
 public final class SetAside {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 /**
  * [Internal, kept for compatibility] Records of a known kind cannot be decoded. The message names
  * them.
+ *
  * @hidden
  */
 public final class UnreadableRecordsException extends IllegalArgumentException {

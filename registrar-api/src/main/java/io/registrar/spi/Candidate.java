@@ -25,9 +25,11 @@ public record Candidate(String id, String address) {
     }
   }
 
-  /** The application that this master has named with {@code ElectorBuilder.application}, if any.
- * @since 1.2.0
- */
+  /**
+   * The application that this master has named with {@code ElectorBuilder.application}, if any.
+   *
+   * @since 1.2.0
+   */
   public Optional<String> application() {
     return MasterIds.applicationOf(id);
   }

@@ -58,8 +58,8 @@ public interface Election {
    * @return 1 to 256 characters from {@code !} to {@code ~}, which no other leadership of this
    *     registry has or will have, even of the same candidate; they need not be secret. Empty if
    *     this election cannot depose
- * @since 1.1.0
- */
+   * @since 1.1.0
+   */
   default Optional<String> identify(Leadership own) {
     return Optional.empty();
   }
@@ -70,8 +70,8 @@ public interface Election {
    * effect if the leadership has ended. Does not block or throw.
    *
    * @param own one that has been {@linkplain #identify identified}
- * @since 1.1.0
- */
+   * @since 1.1.0
+   */
   default void renew(Leadership own) {}
 
   /**
@@ -95,8 +95,8 @@ public interface Election {
    * @throws UnavailableException if the election could not be reached in time, or the wait was
    *     interrupted; the leadership may or may not be ended
    * @throws ClosedException if the storage was closed
- * @since 1.1.0
- */
+   * @since 1.1.0
+   */
   default boolean depose(String identity, Duration notice, Duration timeout)
       throws StorageException {
     throw new NotSupportedException(

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * [Internal, kept for compatibility] Parses paths from command lines and configuration files that
  * no shell has expanded: {@code ~/data}, {@code $HOME/data}, {@code "/var/data"}, {@code
  * file:///var/data}.
+ *
  * @hidden
  */
 public final class PathText {

@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p>It gives 64 callers on a log of one 1.3 times the rate, and one caller on a log of three 1.1
  * times. One caller on a log of one loses a tenth. Thread-safe.
+ *
  * @hidden
  */
 public final class Patience {

@@ -90,8 +90,9 @@ public final class SnapshotCheck {
    * The records that are read with a loss, as a stored 0.5 is by an {@code int}, or a stored {@code
    * last_number} by a component {@code lastNumber}; in order, each with the fields. A master leads
    * with them, and logs a warning. Only a {@link JsonCodec} finds any.
- * @since 1.3.0
- */
+   *
+   * @since 1.3.0
+   */
   public Map<RecordKey, String> misread() {
     return Collections.unmodifiableMap(misread);
   }

@@ -76,8 +76,8 @@ public interface Watch extends AutoCloseable {
    * @param position where to resume once the client has applied the whole update
    * @param reset whether the update has all records, and replaces those that the client has
    * @param <V> the type of the values
- * @since 1.2.0
- */
+   * @since 1.2.0
+   */
   record Event<V>(Update<V> update, String position, boolean reset) {}
 
   /**

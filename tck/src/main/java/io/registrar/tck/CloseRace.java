@@ -18,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * [Internal] A process that repeatedly closes a storage while one thread commits and another reads,
  * and prints {@code ok} at the end. It is a separate process so that a crash is detected as such.
+ *
  * @hidden
  */
 public final class CloseRace {

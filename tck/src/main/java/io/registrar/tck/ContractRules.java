@@ -11,6 +11,7 @@ import java.util.TreeMap;
 /**
  * [Internal] Every rule of the storage contract: those that have tests, and those that have none,
  * and why.
+ *
  * @hidden
  */
 public final class ContractRules {

@@ -21,6 +21,7 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
  * [Internal] Refuses to begin a run in which a backend's test of the kit is disabled as a whole, or
  * could be by a condition such as {@code @DisabledOnOs} or {@code @EnabledIf}: such a class is
  * never invoked, so it could not fail by itself. JUnit finds this by its service file.
+ *
  * @hidden
  */
 public final class DisabledKits implements PostDiscoveryFilter {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  *   }
  * }
  * }</pre>
+ *
  * @since 1.2.0
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -18,6 +18,7 @@ import java.util.List;
  * close}. Prints {@code told} with each batch's number and outcome, twice if that was unknown;
  * {@code done} after each command; and {@code broken} with the reason on a contract violation.
  * Exits at the end of its input.
+ *
  * @hidden
  */
 public final class EnduringProcess {

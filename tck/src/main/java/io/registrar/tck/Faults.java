@@ -113,8 +113,9 @@ public final class Faults {
    * A gateway or pooler before the engine may answer with an error although the request takes
    * effect, as with HTTP's 504: the kit's proxy may send that error in the place of a reply, and
    * then close the connection (rules 5.1, 5.2). Needs {@link #withConnection}.
- * @since 1.1.0
- */
+   *
+   * @since 1.1.0
+   */
   public Faults withErrorReply(ErrorReply error) {
     return new Faults(
         files, diskBytes, foreign, connection, forgetting, error, restarts, unsafe, replicas);
@@ -126,8 +127,8 @@ public final class Faults {
    * {@link #withConnection}, whose detour must also work for the targets of this engine.
    *
    * @param start starts an engine that no other test uses, and returns when it answers
- * @since 1.2.0
- */
+   * @since 1.2.0
+   */
   public Faults withRestart(Callable<? extends RestartableEngine> start) {
     return new Faults(
         files, diskBytes, foreign, connection, forgetting, errors, start, unsafe, replicas);
@@ -136,8 +137,9 @@ public final class Faults {
   /**
    * The engine has settings that would break the contract and that the backend cannot override,
    * such as not syncing: the kit checks that {@code open} refuses them (rule 7.4).
- * @since 1.2.0
- */
+   *
+   * @since 1.2.0
+   */
   public Faults withUnsafeTargets(UnsafeTargets targets) {
     return new Faults(
         files, diskBytes, foreign, connection, forgetting, errors, restarts, targets, replicas);
@@ -149,8 +151,8 @@ public final class Faults {
    *
    * @param start starts a set that no other test uses, configured as the backend requires in
    *     production, and returns when every replica follows the primary
- * @since 1.3.0
- */
+   * @since 1.3.0
+   */
   public Faults withReplicas(Callable<? extends ReplicatedEngine> start) {
     return new Faults(
         files, diskBytes, foreign, connection, forgetting, errors, restarts, unsafe, start);
@@ -215,9 +217,11 @@ public final class Faults {
     void forget(StorageTarget target) throws Exception;
   }
 
-  /** Encodes an error reply in the engine's protocol. Called by several threads.
- * @since 1.1.0
- */
+  /**
+   * Encodes an error reply in the engine's protocol. Called by several threads.
+   *
+   * @since 1.1.0
+   */
   @FunctionalInterface
   public interface ErrorReply {
     /**
@@ -229,9 +233,11 @@ public final class Faults {
     byte[] to(byte[] request);
   }
 
-  /** A running engine that one test has to itself. The kit closes it at the end of that test.
- * @since 1.2.0
- */
+  /**
+   * A running engine that one test has to itself. The kit closes it at the end of that test.
+   *
+   * @since 1.2.0
+   */
   public interface RestartableEngine extends Closeable {
     /**
      * A registry in this engine that nobody has opened.
@@ -253,8 +259,9 @@ public final class Faults {
   /**
    * A running primary with its replicas, which one test has to itself. The kit makes one call at a
    * time, and closes the set at the end of that test, even while replicas are stalled.
- * @since 1.3.0
- */
+   *
+   * @since 1.3.0
+   */
   public interface ReplicatedEngine extends Closeable {
     /**
      * A registry in this set that nobody has opened. The target names the servers as in production,
@@ -288,9 +295,11 @@ public final class Faults {
     void failOver() throws Exception;
   }
 
-  /** Sets up engines whose settings would break the contract.
- * @since 1.2.0
- */
+  /**
+   * Sets up engines whose settings would break the contract.
+   *
+   * @since 1.2.0
+   */
   @FunctionalInterface
   public interface UnsafeTargets {
     /**

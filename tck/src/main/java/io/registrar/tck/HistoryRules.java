@@ -36,8 +36,7 @@ interface HistoryRules extends RuleGroup {
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @Rule(
       value = NUMBER,
-      expects =
-          "the answers to concurrent random calls fit one order of commits",
+      expects = "the answers to concurrent random calls fit one order of commits",
       lookAt =
           "the check that failed: H1 to H4 lost or revived commits, H5 to H7 and H10 reads,"
               + " H8 and H9 fences, H11 time")

@@ -14,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  * [Internal] A process that opens, uses and closes a storage a hundred times, or for ten seconds
  * where that is slow, and prints {@code ok} if that has left no more threads and files than the
  * first times did. It is a separate process so that no unrelated threads and files are counted.
+ *
  * @hidden
  */
 public final class OpenAndClose {

@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * [Internal] A storage has broken a rule: which one, what happened, what was expected, and where to
  * look.
+ *
  * @hidden
  */
 public final class RuleBroken extends AssertionError {

@@ -19,6 +19,7 @@ import org.junit.platform.launcher.TestPlan;
  * kit with skipped rules fails when it finishes. A kit skipped entirely has no such callback, so
  * the JUnit session fails when it closes. JUnit loads this class from its service files, once for
  * each of its two interfaces.
+ *
  * @hidden
  */
 public final class SkippedRules implements TestExecutionListener, LauncherSessionListener {

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * {@code resign} (unanswered), {@code read}, {@code release} (closes the session), {@code close}.
  * Each call is answered by a line, a failed one by {@code failed}, the exception's simple name and
  * its message. Exits at the end of its input.
+ *
  * @hidden
  */
 public final class TargetProcess {

@@ -63,8 +63,7 @@ class BrokenStoragesTest {
   @Test
   void theKillMatrixOfTheDocumentationIsThis() throws Exception {
     Files.writeString(Path.of("target", "kill-matrix.md"), KillMatrix.markdown());
-    assertThat(Files.readString(Path.of("..", "tck", "README.md")))
-        .contains(KillMatrix.markdown());
+    assertThat(Files.readString(Path.of("..", "tck", "README.md"))).contains(KillMatrix.markdown());
   }
 
   /**

@@ -3,6 +3,7 @@ package io.registrar.log.paxos;
 /**
  * [Internal, kept for compatibility] An enum constant that is stored or sent. Its code is part of
  * the format and is never changed or reused, even if the constant is renamed or reordered.
+ *
  * @hidden
  */
 public interface Coded {

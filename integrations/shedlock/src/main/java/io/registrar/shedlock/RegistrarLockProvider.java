@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p>Only the leader grants, extends and releases. A leader that stops or hands over grants no
  * more, and waits up to 15 seconds for its runs. If an instance loses the lead, its run goes on, an
  * extension gives nothing, and the lock may stay until {@code lockAtMostFor}. Thread-safe.
+ *
  * @since 1.1.0
  */
 public final class RegistrarLockProvider implements ExtensibleLockProvider, AutoCloseable {

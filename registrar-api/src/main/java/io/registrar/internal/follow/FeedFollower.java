@@ -1,7 +1,7 @@
 package io.registrar.internal.follow;
 
-import io.registrar.internal.GrowingPause;
 import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.GrowingPause;
 import io.registrar.internal.calls.Place;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
@@ -21,8 +21,6 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.watch.internal.LatestRegistry;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -223,7 +221,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
       report(found);
       abandon(Stage.AWAITING_REPAIR, found.explanation(), true);
       follower.awaitRepair(found, Deadline.after(repairWait.next()), this::report);
-      
+
       enter(Stage.GIVEN_UP, found.explanation());
     }
   }

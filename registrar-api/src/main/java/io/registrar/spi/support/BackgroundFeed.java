@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Once it has answered {@code StartFromSnapshot}, it always does (rules 9.2, 9.4).
  *
  * <p>One thread calls {@code next}, which ignores interrupts. Any thread may close it.
+ *
  * @since 1.2.0
  */
 public final class BackgroundFeed implements ChangeFeed {

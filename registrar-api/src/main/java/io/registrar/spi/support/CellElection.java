@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
  * or has not changed for the leader's lease. Only monotonic clocks are used; at most one candidate
  * leads while no clock runs more than a tenth faster than another. This election cannot name a
  * successor. Thread-safe.
+ *
  * @since 1.1.0
  */
 public final class CellElection implements Election, AutoCloseable {

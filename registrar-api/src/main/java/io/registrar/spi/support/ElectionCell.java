@@ -25,6 +25,7 @@ import java.util.Optional;
  * time</b>, provided that its condition holds at that moment. The election finds that out by
  * itself. So a client may also repeat a write, with the same condition, and answer false because
  * its first attempt succeeded. Only true must be certain.
+ *
  * @since 1.1.0
  */
 public interface ElectionCell {
@@ -46,9 +47,11 @@ public interface ElectionCell {
    */
   boolean replace(String tag, byte[] bytes, Duration timeout) throws StorageException;
 
-  /** [For backend authors] What a cell held at one moment. Immutable.
- * @since 1.1.0
- */
+  /**
+   * [For backend authors] What a cell held at one moment. Immutable.
+   *
+   * @since 1.1.0
+   */
   final class Tagged {
     private final byte[] bytes;
     private final String tag;

@@ -57,24 +57,31 @@ class AudienceTest {
   }
 
   @Test
-void theJavadocShowsNoInternalType() throws IOException {
- Matcher excluded = Pattern.compile("(?s)default-cli.*?<excludePackageNames>(.*?)<").matcher(Files.readString(Path.of("../pom.xml")));
- assertThat(excluded.find()).isTrue();
- String packages = excluded.group(1).replace(".", "/").replace("*", ".*").replace(':', '|');
- List<Path> shown = new ArrayList<>();
- for (Path module : libraryModules()) {
-  Path root = module.resolve("src/main/java");
-  for (Path file : sources(root)) {
-   String source = Files.readString(file);
-   Matcher label = LABEL.matcher(source);
-   boolean internal = PUBLIC_TYPE.matcher(source).find() && label.find() && !USERS.contains(label.group(1));
-   if (internal && !source.contains("\n * @hidden") && !root.relativize(file.getParent()).toString().matches(packages)) { shown.add(file); }
+  void theJavadocShowsNoInternalType() throws IOException {
+    Matcher excluded =
+        Pattern.compile("(?s)default-cli.*?<excludePackageNames>(.*?)<")
+            .matcher(Files.readString(Path.of("../pom.xml")));
+    assertThat(excluded.find()).isTrue();
+    String packages = excluded.group(1).replace(".", "/").replace("*", ".*").replace(':', '|');
+    List<Path> shown = new ArrayList<>();
+    for (Path module : libraryModules()) {
+      Path root = module.resolve("src/main/java");
+      for (Path file : sources(root)) {
+        String source = Files.readString(file);
+        Matcher label = LABEL.matcher(source);
+        boolean internal =
+            PUBLIC_TYPE.matcher(source).find() && label.find() && !USERS.contains(label.group(1));
+        if (internal
+            && !source.contains("\n * @hidden")
+            && !root.relativize(file.getParent()).toString().matches(packages)) {
+          shown.add(file);
+        }
+      }
+    }
+    assertThat(shown).as("internal types whose Javadoc lacks @hidden").isEmpty();
   }
- }
- assertThat(shown).as("internal types whose Javadoc lacks @hidden").isEmpty();
-}
 
-private static List<String> labelsFor(Path module, boolean promised) {
+  private static List<String> labelsFor(Path module, boolean promised) {
     List<String> labels = new ArrayList<>(USERS);
     if (promised) {
       labels.add(KEPT);

@@ -6,9 +6,9 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Where in a call a fault is injected. An exchange is what a client sends on one
- * connection until the engine answers, with that answer; or what the engine sends unasked. A long
- * stream counts as several.
+ * Where in a call a fault is injected. An exchange is what a client sends on one connection until
+ * the engine answers, with that answer; or what the engine sends unasked. A long stream counts as
+ * several.
  *
  * @param number counted from 1, over all connections, since the call began
  * @param of how many the call made without a fault

@@ -19,7 +19,7 @@ class MySqlServerDeathTest {
   void theFleetLosesNothingWhenTheReplicaIsPromoted(MySqlServer.Flavour flavour) throws Exception {
     try (MySqlServer primary = MySqlServer.startReplicating(flavour);
         MySqlServer replica = MySqlServer.startReplicating(flavour)) {
-      replica.follow(primary, primary.address().getPort());
+      replica.follow(primary);
       String url = primary.url(primary.createDatabase(), primary.address(), replica.address());
       try (MasterCluster cluster =
               new MasterCluster(primary, url, directory, "--jdbc_lease=30secs");
