@@ -1,5 +1,7 @@
 package io.registrar.internal;
 
+import java.time.Duration;
+
 /** A pause that doubles with each use, up to a limit. Not thread-safe. */
 public final class GrowingPause {
   /** The first pause of {@link #forTakeover}. */
