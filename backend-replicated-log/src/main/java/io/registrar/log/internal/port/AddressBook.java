@@ -33,7 +33,6 @@ public final class AddressBook {
 
   private final Map<MemberId, DatedAddress> known = new ConcurrentHashMap<>();
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
-  private long revision;
 
   /**
    * A member's address.
@@ -54,7 +53,7 @@ public final class AddressBook {
     synchronized (this) {
       changed = !isSame(address, known.get(member));
       if (changed) {
-        set(member, new DatedAddress(address, NO_TIMESTAMP));
+        known.put(member, new DatedAddress(address, NO_TIMESTAMP));
       }
     }
     notifyWatchers(changed);
@@ -66,7 +65,7 @@ public final class AddressBook {
     synchronized (this) {
       DatedAddress before = known.get(member);
       long later = before == null ? 1 : before.since + 1;
-      set(member, new DatedAddress(address, Math.max(System.currentTimeMillis(), later)));
+      known.put(member, new DatedAddress(address, Math.max(System.currentTimeMillis(), later)));
       changed = !isSame(address, before);
     }
     notifyWatchers(changed);
@@ -79,22 +78,11 @@ public final class AddressBook {
       DatedAddress before = known.get(member);
       boolean later = before == null ? known.size() < MAX_LEARNED : dated.since > before.since;
       if (later && !isWildcard(dated.address)) {
-        set(member, dated);
+        known.put(member, dated);
         changed = !isSame(dated.address, before);
       }
     }
     notifyWatchers(changed);
-  }
-
-  private synchronized void set(MemberId member, DatedAddress address) {
-    if (!address.equals(known.put(member, address))) {
-      revision++;
-    }
-  }
-
-  /** Rises with each change of an address or of its timestamp. */
-  public synchronized long revision() {
-    return revision;
   }
 
   private void notifyWatchers(boolean changed) {
@@ -134,7 +122,7 @@ public final class AddressBook {
                 ? known.size() < MAX_LEARNED
                 : about.equals(peer) && before.since == NO_TIMESTAMP;
         if (counts && !isWildcard(line.getValue())) {
-          set(about, new DatedAddress(line.getValue(), NO_TIMESTAMP));
+          known.put(about, new DatedAddress(line.getValue(), NO_TIMESTAMP));
           changed |= !isSame(line.getValue(), before);
         }
       }

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A small file outside the log's directory that records the ensemble id and the members' addresses,
@@ -42,15 +41,6 @@ final class EnsembleFile implements EnsembleMemory {
 
   private final Path file;
   private final LogOptions.Beginning beginning;
-
-  /** All that the file's text depends on, except for the members. */
-  private record Sources(
-      EnsembleId ensemble,
-      long addresses,
-      Map<MemberId, InetSocketAddress> given,
-      Optional<InetSocketAddress> listens) {}
-
-  private volatile @Nullable Sources kept;
   private String written;
   private final Optional<EnsembleId> ensemble;
   private final Map<MemberId, Optional<AddressBook.DatedAddress>> members;
@@ -176,7 +166,6 @@ final class EnsembleFile implements EnsembleMemory {
   @Override
   public void keep(EnsembleId now, Membership membership, AddressBook addresses)
       throws IOException {
-    Sources sources = sources(now, addresses); // first, so that a concurrent change is saved later
     StringBuilder text =
         new StringBuilder("# Which log is kept beside this file. Do not edit.\n")
             .append("ensemble=")
@@ -199,16 +188,6 @@ final class EnsembleFile implements EnsembleMemory {
       replace(text.toString());
       written = text.toString();
     }
-    kept = sources;
-  }
-
-  @Override
-  public boolean isCurrent(EnsembleId now, AddressBook addresses) {
-    return sources(now, addresses).equals(kept);
-  }
-
-  private Sources sources(EnsembleId now, AddressBook addresses) {
-    return new Sources(now, addresses.revision(), given, listens);
   }
 
   private static void line(StringBuilder text, String name, MemberId id, String value) {

@@ -18,11 +18,9 @@ public interface EnsembleMemory {
   /** Whether an empty store means a new log or a lost one. */
   Damage damageIfEmpty();
 
-  /** Saves the ensemble, its members and their addresses. Durable on return. */
+  /**
+   * Saves the ensemble, its members and their addresses. Durable on return; cheap if nothing has
+   * changed.
+   */
   void keep(EnsembleId ensemble, Membership membership, AddressBook addresses) throws IOException;
-
-  /** True if, for the same members, {@link #keep} has nothing to save. Any thread may ask. */
-  default boolean isCurrent(EnsembleId ensemble, AddressBook addresses) {
-    return false;
-  }
 }

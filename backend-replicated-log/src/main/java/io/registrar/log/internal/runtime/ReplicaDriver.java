@@ -123,7 +123,7 @@ final class ReplicaDriver {
     }
     metrics.seen(PeerMetrics.of(replica));
     metrics.diskStaysBehind(replica.coordinates() && lag.staysBehind(now));
-    latest.base().ifPresent(writer::saveIfChanged); // addresses change outside of the status
+    latest.base().ifPresent(writer::save); // addresses change outside of the status
   }
 
   long nextTickAt() {

@@ -80,13 +80,6 @@ final class StoreWriter {
     ensemble = base;
   }
 
-  /** Spares an idle replica a job at every tick. */
-  void saveIfChanged(LogBase base) {
-    if (!setup.memory().isCurrent(base.ensemble(), setup.network().addresses())) {
-      save(base);
-    }
-  }
-
   /** The membership that the {@link EnsembleMemory} is known to hold. */
   Optional<Membership> saved() {
     return saved;
