@@ -62,6 +62,9 @@ public final class Expirer {
   private static final long FIRST_ROUND_MILLIS = 200;
   private static final long BETWEEN_ROUNDS_MILLIS = 1_000;
 
+  /** Workers get no longer to catch up, however long their leases: other kinds wait meanwhile. */
+  private static final long CATCH_UP_MILLIS = 10_000;
+
   /** Counting the overdue records may take a fiftieth of the thread's time. */
   private static final int PARTS_PER_COUNT = 50;
 
@@ -184,15 +187,19 @@ public final class Expirer {
   private void removeDue() {
     var thresholds = stalls.thresholds(kind -> writer.records().count(kind) > 0);
     long workedMillis = 0;
+    long enough = CATCH_UP_MILLIS;
     do {
       long begun = nanoTime.getAsLong();
       long before = removed + failures;
       removals = pass(queues.values()) ? Math.min(4 * removals, MOST_REMOVALS) : 1;
       long now = nanoTime.getAsLong();
       if (removed + failures > before && thresholds.getCount() > 0) {
-        workedMillis += TimeUnit.NANOSECONDS.toMillis(now - begun);
-        // The pause outlasts any extension of the retention that this round has caused.
-        long pause = Math.min(workedMillis, thresholds.getMax() + BETWEEN_ROUNDS_MILLIS);
+        long passMillis = TimeUnit.NANOSECONDS.toMillis(now - begun);
+        workedMillis += passMillis;
+        // The pause outlasts any extension of the retention that this round has caused. A pass
+        // causes one only for the kinds whose threshold it exceeds.
+        enough = Math.min(thresholds.getMax(), Math.max(enough, passMillis));
+        long pause = Math.min(workedMillis, enough + BETWEEN_ROUNDS_MILLIS);
         pausedUntil = now + TimeUnit.MILLISECONDS.toNanos(pause);
       }
       arrived.clear();

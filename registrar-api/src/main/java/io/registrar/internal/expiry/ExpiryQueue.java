@@ -85,7 +85,7 @@ final class ExpiryQueue<V> {
     this.clock = clock;
   }
 
-  /** Returns how many records have got a new place in the queue. */
+  /** Returns how many records have got a new place in the queue, not counting renewed leases. */
   int catchUp(Records now) {
     if (seen == Records.EMPTY) {
       unseen = now.differences(seen, rule.type().kind());
@@ -101,9 +101,11 @@ final class ExpiryQueue<V> {
       Iterator<RecordKey> changed = now.differences(seen, rule.type().kind());
       while (changed.hasNext()) {
         String id = changed.next().id();
-        stampIn(seen, id).ifPresent(this::drop);
-        settled.remove(id);
-        arrived += add(now, id) ? 1 : 0;
+        Optional<Stamped> before = stampIn(seen, id);
+        before.ifPresent(this::drop);
+        boolean renewed =
+            !settled.remove(id) && before.isPresent() && stalls.hasGrace(rule.type().kind());
+        arrived += add(now, id) && !renewed ? 1 : 0;
       }
       settled.forEach(id -> add(now, id));
       settled.clear();

@@ -22,6 +22,7 @@ final class Grace {
   private long begun;
   private double failing;
   private long longestQueued;
+  private long longestAt;
   private long queueCountsUntil;
 
   Grace(Duration grace, Duration retention) {
@@ -36,7 +37,11 @@ final class Grace {
   /** Notes for how long a caller's operation was in the queue. */
   void queued(long millis, long now) {
     if (millis > threshold) {
-      longestQueued = now < queueCountsUntil ? Math.max(longestQueued, millis) : millis;
+      // An earlier, longer wait counts until the renewals that it held up have had their turns.
+      if (now >= queueCountsUntil || millis >= longestQueued || now - longestAt > TURNS * millis) {
+        longestQueued = millis;
+        longestAt = now;
+      }
       queueCountsUntil = now + threshold;
     }
   }

@@ -9,8 +9,10 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.expiry.Overdue.Why;
+import io.registrar.internal.time.TermClock;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
 import java.time.Duration;
@@ -167,5 +169,26 @@ class LeaseExpiryTest {
         EXPIRING.onExpiry(lease -> edit -> true).withGrace(MINUTE).expiring(Lease::renewed, LONG);
     assertThat(both.grace()).isEqualTo(MINUTE);
     assertThat(both.operationOnExpiry()).isPresent();
+  }
+
+  /** Arrivals enlarge the next pass of removals, behind which every write waits. */
+  @Test
+  void aRenewalIsNoArrival() {
+    RecordType<Lease> type = EXPIRING.withGrace(MINUTE);
+    try (TestRegistrar registry = TestRegistrar.of(type)) {
+      TermClock clock = TermClock.trusting(registry.clock());
+      var queue =
+          new ExpiryQueue<>(
+              new ExpiryRule<>(type, Lease::renewed, any -> MINUTE, Optional.empty()),
+              clock,
+              new Stalls(List.of(type), clock, () -> 0, () -> 0),
+              new ForeignCalls());
+      registry.apply(renew(type, "a", "b"));
+      assertThat(queue.catchUp(registry.registry().records())).isEqualTo(2);
+
+      registry.clock().advance(Duration.ofSeconds(1));
+      registry.apply(renew(type, "a", "b", "c"));
+      assertThat(queue.catchUp(registry.registry().records())).isOne();
+    }
   }
 }
