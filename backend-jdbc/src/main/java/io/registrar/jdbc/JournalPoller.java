@@ -32,7 +32,10 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
 
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
-  /** A poll that is out for longer is no sign that nothing has changed. */
+  /**
+   * Once a poll has gone unanswered this long, a {@link #next} that times out reports the database
+   * as unavailable instead of reporting no changes.
+   */
   private static final Duration ANSWER = Duration.ofMillis(500);
 
   /** Reading a backlog may take longer than the caller waits for news. */

@@ -83,7 +83,7 @@ class LostResponsesTest {
       StorageSession session = TestDatabase.lead(far);
       Map<String, String> expected = new TreeMap<>();
       for (int n = 0; n < rounds; n++) {
-        // Both are answered, so that the new connection has its statement prepared.
+        // Commit twice without a fault, so that the new connection has its statement prepared.
         session.commit(TestDatabase.put("kept", "before " + n), TestDatabase.TIMEOUT);
         session.commit(TestDatabase.put("kept", "after " + n), TestDatabase.TIMEOUT);
         expected.put("kept", "after " + n);

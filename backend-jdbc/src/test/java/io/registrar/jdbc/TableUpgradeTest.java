@@ -115,7 +115,7 @@ class TableUpgradeTest {
           Statement statement = reading.createStatement()) {
         reading.setAutoCommit(false);
         statement.execute("lock table registrar_record in access share mode");
-        // The table before it in the script is made by then.
+        // The script creates registrar_note, then blocks on altering the locked table.
         assertThatThrownBy(() -> storage.upgrade(NEXT, Duration.ofSeconds(2)))
             .isInstanceOf(UnavailableException.class);
       }

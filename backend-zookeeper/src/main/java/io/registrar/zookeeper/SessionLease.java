@@ -46,7 +46,7 @@ final class SessionLease {
   /** Renewals overlap. One may wait for two syncs, which must fit into the lease with one pause. */
   private static final int REQUESTS_IN_A_TIMEOUT = 10;
 
-  /** A paused process or a broken connection leaves fewer renewals unanswered. */
+  /** A paused process or a closed connection leaves fewer unanswered; a silent network may not. */
   private static final int UNANSWERED_IF_SLOW = 4;
 
   /**
@@ -160,7 +160,7 @@ final class SessionLease {
     return unanswered.get() < UNANSWERED_IF_SLOW
         ? Optional.empty()
         : Optional.of(
-            "its renewals were too slow: ZooKeeper had not answered the last "
+            "its renewals were too slow, or it was cut off: ZooKeeper had not answered the last "
                 + unanswered.get()
                 + ". Check the servers' disks (they log 'fsync-ing the write ahead log' if syncs are"
                 + " slow) and the network, or raise "

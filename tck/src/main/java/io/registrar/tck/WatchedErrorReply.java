@@ -41,8 +41,8 @@ final class WatchedErrorReply implements Faults.ErrorReply {
   }
 
   /**
-   * Fails if the hook fits no request. A correct one may have no answer to reads, handshakes or
-   * pings, so one that has given none so far is judged by the requests of commits.
+   * Fails if the hook was called but never returns an error. A correct hook may ignore reads,
+   * handshakes and pings, so {@code commits} is run first to try it on commit requests.
    *
    * @param commits tries an error at each exchange of a commit
    */

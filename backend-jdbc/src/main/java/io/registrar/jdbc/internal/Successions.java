@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The operator's decisions that one system succeeds another for a registry. They are kept beside
- * the registry, so a copy has them too: one counts only on the system that it names as the next.
+ * Records an operator's decisions that one database system replaces another as a registry's host.
+ * They are stored in the registry's database and copied with it, so each is valid only on the
+ * system that it names as the successor.
  */
 public interface Successions {
   /**

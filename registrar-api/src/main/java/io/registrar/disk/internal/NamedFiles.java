@@ -55,7 +55,8 @@ public final class NamedFiles {
         public void close() {}
       };
     }
-    // Linux would reopen it for writing, though it may be one of the JVM's own files.
+    // Reject a read-only descriptor (/dev/fd/N). Linux would reopen its file for writing, and that
+    // may be one of the JVM's own files.
     if (OwnerOnly.hasModes(stream)
         && !Files.getPosixFilePermissions(followed(stream), NOFOLLOW_LINKS).contains(OWNER_WRITE)) {
       throw new IOException(stream + " is not open for writing");
@@ -76,7 +77,7 @@ public final class NamedFiles {
     Path directory = name.resolveSibling(".");
     boolean syncs = true;
     try {
-      sync.of(directory); // Java hides errno, so find out while nothing has changed
+      sync.of(directory); // test before renaming: Java has no errno to signal "unsupported"
     } catch (IOException e) {
       if ("Input/output error".equals(e.getMessage())) {
         throw e;

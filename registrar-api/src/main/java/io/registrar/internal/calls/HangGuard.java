@@ -52,7 +52,8 @@ public final class HangGuard<E extends Exception> {
    * Runs the task and waits for it. Interrupts are passed on to it.
    *
    * @param release disposes of a result that arrives after the task was abandoned
-   * @param limited whether any other call beyond the operation limit abandons the task too
+   * @param limited whether to abandon the task also when a call on a thread that nobody waits for
+   *     exceeds the operation time limit
    */
   public <T> T run(String thread, Call<T, E> task, Consumer<T> release, boolean limited) throws E {
     CompletableFuture<T> result = new CompletableFuture<>();
@@ -121,7 +122,10 @@ public final class HangGuard<E extends Exception> {
     }
   }
 
-  /** The slot is not given up, so that a late call's result, such as a session, is released. */
+  /**
+   * Abandons the task if a call is overdue. Avoids {@link CallSlot#giveUp}, which would make the
+   * call throw when it returns, so that its result, such as a session, would never be released.
+   */
   private void check(CompletableFuture<?> result, boolean limited) {
     ForeignCall call = slot.overdue();
     call = call == null && limited ? calls.watcher.beyondLimit().orElse(null) : call;

@@ -36,7 +36,10 @@ public final class Draft {
   private Tokens tokens;
   private Records records;
 
-  /** By the key of each record that this operation has taken back; null spares others the map. */
+  /**
+   * Maps the key of a record that this operation took back to the key of its spare copy. Null until
+   * needed, to save the allocation.
+   */
   private @Nullable Map<RecordKey, RecordKey> spareCopies;
 
   private boolean forceAudit;
@@ -76,7 +79,10 @@ public final class Draft {
     return corrected.isAfter(now) ? now : corrected;
   }
 
-  /** Only a commit shows that this master still leads, and takes the registry past the token. */
+  /**
+   * Issues a token and forces a commit. The commit proves that this master still leads, and raises
+   * the version so that later tokens are higher.
+   */
   public long fencingToken() throws Refusal {
     requireRunning();
     tokens = tokens.andOneMore(firstTokens);
@@ -88,7 +94,7 @@ public final class Draft {
     return tokens;
   }
 
-  /** Has the operation committed even if it changes no record. */
+  /** Forces a commit even if the operation changes no record. */
   public void forceCommit() {
     changed.add(RegistryHeader.NO_RECORD); // a batch must not be empty
   }
@@ -129,7 +135,8 @@ public final class Draft {
   public void putStored(StoredRecord stored) {
     requireRunning();
     RecordKey key = stored.key();
-    // The move forgets that the entry was encoded here, so that its unknown fields are preserved.
+    // Moving the record onto its own key keeps only its bytes, as if read from storage, so that its
+    // unknown fields are preserved.
     records = records.without(key).with(Verbatim.typeOf(key), stored.value()).withMoved(key, key);
     changed.add(key);
   }
@@ -146,7 +153,8 @@ public final class Draft {
                   () ->
                       new IllegalArgumentException("no record of this type and id was set aside"));
       if (SpareCopy.isId(id)) {
-        // A program that takes back all it finds must neither fail nor revive what has gone since.
+        // Skip spare copies: taking one back would fail if its record still exists, or revive a
+        // record that has since been removed.
         return;
       }
       V decoded = type.codec().decode(value);
@@ -175,7 +183,10 @@ public final class Draft {
     spareCopies.put(place, copy);
   }
 
-  /** The operation has itself renewed or removed what it took back, so expiry undoes nothing. */
+  /**
+   * Removes the spare copy made by {@link #takeBack}, if any. It is not needed once the same
+   * operation has renewed or removed the record.
+   */
   private void dropSpareCopy(RecordKey place) {
     RecordKey copy = spareCopies == null ? null : spareCopies.remove(place);
     if (copy != null) {

@@ -28,7 +28,10 @@ public record Takeovers(List<Takeover> latest) {
    * @param mark random, to tell apart two takeovers of the same state
    */
   public record Takeover(long epoch, long from, String mark) {
-    /** Whether it came later than the position was seen, and yet found an earlier version. */
+    /**
+     * Whether this takeover has a later epoch than {@code seen} but began from an earlier version,
+     * which means that commits were lost.
+     */
     boolean undercuts(RegistryLoss seen) {
       return epoch > seen.epoch() && from < seen.version();
     }

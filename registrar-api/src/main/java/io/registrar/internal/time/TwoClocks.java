@@ -178,14 +178,20 @@ public final class TwoClocks implements Ages {
     return storageReading != null;
   }
 
-  /** Whether a later term could need this one's measured time for records that are kept so long. */
+  /**
+   * Whether a later term could need the time measured in this term to expire records whose
+   * retention is {@code kept}.
+   */
   synchronized boolean needsLedger(Duration kept) {
     return storageReading == null
         || measured.lowestStamp(led(), Millis.of(kept), (it, own) -> it.trust() != Trust.SURE)
             != Long.MAX_VALUE;
   }
 
-  /** Returns the intervals so far, and an empty one that makes this stamp the bound from now. */
+  /**
+   * Returns the intervals so far, plus one of zero length that records {@code stamp} as the lower
+   * bound for later stamps.
+   */
   synchronized List<Interval> toStore(Instant stamp) {
     List<Interval> all = measured.toStore(led(), leastStamp());
     all.add(new Interval(0, Millis.of(stamp), trustOf(Millis.of(stamp))));

@@ -88,7 +88,7 @@ final class RecordScript implements TrialScript {
     } else if (call.isOfASession()) {
       ObservedSession session = writers.lead(stage.far(), Floor.NONE);
       own = session;
-      // Leaves behind what a backend remembers of its last commit.
+      // Commit once, so that any state the backend keeps from its last commit is present.
       session.commit(BatchKind.SMALL, LONG_TIMEOUT);
       if (call == SpiCall.CONFIRM_FENCED) {
         writers.leadNear();
@@ -231,7 +231,8 @@ final class RecordScript implements TrialScript {
       // It may wait for the call.
       return SHORT_TIMEOUT.dividedBy(20);
     }
-    // A holder that stands in a commit must not block an acquire (3.4); other calls may.
+    // A session stalled in a commit must not block an acquire (rule 3.4), so wait longer for that
+    // acquire. Other calls are allowed to block.
     boolean suspended = call.isACommit() && combination.fault().effect == Fate.Effect.WAITS;
     boolean slow = interference == Interference.FORGETS || call == SpiCall.OPEN;
     return SHORT_TIMEOUT.multipliedBy(

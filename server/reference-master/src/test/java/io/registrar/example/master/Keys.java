@@ -37,7 +37,7 @@ final class Keys {
     return write();
   }
 
-  /** A line as it is. */
+  /** Sets the line for this name verbatim, and rewrites the credentials file. */
   Keys line(String name, String line) throws IOException {
     lines.put(name, line);
     return write();
@@ -52,7 +52,7 @@ final class Keys {
     return "--credentials=" + file;
   }
 
-  /** The header of somebody; of nobody if there is no such name. */
+  /** The Authorization header value for this name; empty if it has no generated secret. */
   Optional<String> header(String name) {
     return Optional.ofNullable(secrets.get(name)).map(secret -> "Bearer " + secret);
   }

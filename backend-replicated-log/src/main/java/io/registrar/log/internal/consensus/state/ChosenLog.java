@@ -180,8 +180,9 @@ public final class ChosenLog {
   }
 
   /**
-   * Writes the commit index if no record implies it yet. It needs a sync only after a membership: a
-   * removed member stops once the others say that they have learned that.
+   * Writes the commit index if no record implies it yet. It needs a sync only if the last chosen
+   * entry changed the membership, because a removed member stops once a quorum reports having
+   * learned of the change.
    */
   public void writeChosen() {
     if (!chosenIsWritten) {

@@ -122,7 +122,7 @@ class FlagReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--registry=oracle      | 'oracle' on the class path; there are: in_memory, sharded",
+        "--registry=oracle      | 'oracle' on the class path: check the name, or add that storage's jar; there are: in_memory, sharded",
         "--regstry=in_memory    | unknown flag '--regstry=in_memory'",
         "stray                  | unknown flag 'stray'",
         "--port=http            | --port: a whole number from 0 to 65535 is needed; got 'http'",
