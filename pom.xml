@@ -843,6 +843,8 @@
                 <configuration>
                   <overview>${maven.multiModuleProjectDirectory}/registrar-api/src/main/javadoc/overview.html</overview>
                   <excludePackageNames>*.internal:*.internal.*:io.registrar.cli:io.registrar.cli.*:io.registrar.login:io.registrar.tck.history:io.registrar.tck.network:io.registrar.tck.report</excludePackageNames>
+                  <!-- The pages of uses would list hidden types. -->
+                  <use>false</use>
                   <groups>
                     <group>
                       <title>Start here</title>

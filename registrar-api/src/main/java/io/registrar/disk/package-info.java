@@ -1,6 +1,2 @@
-/**
- * Local file support for storages and masters: lock files ({@link io.registrar.disk.OwnerFile}),
- * durable directory entries ({@link io.registrar.disk.DurableNames}), and atomic file writes
- * ({@link io.registrar.disk.PendingFile}).
- */
+/** Durable directory entries, for storages that keep local files. */
 package io.registrar.disk;
