@@ -840,6 +840,7 @@
               <execution>
                 <!-- The Javadoc of all modules, for bin/site and bin/release. Elsewhere, internal types are @hidden. -->
                 <id>default-cli</id>
+                <inherited>false</inherited>
                 <configuration>
                   <overview>${maven.multiModuleProjectDirectory}/registrar-api/src/main/javadoc/overview.html</overview>
                   <excludePackageNames>*.internal:*.internal.*:io.registrar.cli:io.registrar.cli.*:io.registrar.login:io.registrar.tck.history:io.registrar.tck.network:io.registrar.tck.report</excludePackageNames>
