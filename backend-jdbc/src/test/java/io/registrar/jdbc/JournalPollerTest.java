@@ -15,6 +15,7 @@ import io.registrar.spi.ChangeEvent.StartFromSnapshot;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Floor;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.MergedChanges;
 import io.registrar.spi.RecordKey;
@@ -214,6 +215,28 @@ class JournalPollerTest {
             () -> database.open(Map.of("jdbc_poll_interval", interval, "jdbc_lease", lease)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("jdbc_poll_interval", why);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"current read", "takeover"})
+  void aCallThatFindsALaterHeadWakesTheFeed(String call) throws Exception {
+    int rounds = 10;
+    Duration waited = Duration.ZERO;
+    try (Storage standby = database.open(Map.of("jdbc_poll_interval", "2secs"));
+        ChangeFeed feed = feed(standby, 1)) {
+      for (int i = 0; i < rounds; i++) {
+        long version = lead(storage).commit(put("b", "" + i), TIMEOUT);
+        if (call.equals("takeover")) {
+          lead(standby).close();
+        } else {
+          ((HeadLookup) standby).readHead(TIMEOUT);
+        }
+        long begun = System.nanoTime();
+        assertThat(((Committed) feed.next(TIMEOUT)).version()).isEqualTo(version);
+        waited = waited.plusNanos(System.nanoTime() - begun);
+      }
+    }
+    assertThat(waited.dividedBy(Duration.ofSeconds(2))).as("intervals").isLessThan(rounds / 2);
   }
 
   @Test
