@@ -96,7 +96,7 @@
     <spring-boot.version>4.2.1</spring-boot.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-security.version>7.2.1</spring-security.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <zookeeper.version>3.9.7</zookeeper.version>
 
     <!-- What is stored, sent, named or parsed must not depend on the machine's language, charset or time zone: the compiler
