@@ -89,10 +89,6 @@ public final class AcceptSystemVerb implements Callable<Integer> {
               + StoredRegistry.head(storage, RegistryLocation.TIMEOUT).version()
               + ". Running masters go on by themselves only if they have seen no later version. Otherwise they"
               + " end: load a later dump and run this again, or restart one, which names the loss to accept");
-      place
-          .refusal(storage)
-          .ifPresent(
-              e -> out.println("the master of this work directory refuses it: " + e.getMessage()));
       return ExitStatus.OK.status();
     } catch (IncompatibleException e) {
       throw new CannotRunException("nothing was accepted: " + e.getMessage(), e);
