@@ -53,6 +53,7 @@ class SalvageCommandTest {
     String report = terminal.succeed("snapshot", "save", file, "--salvage", LEVELDB, there);
 
     assertThat(report)
+        .containsSubsequence("if a master still leads", "--master=", "stop all masters")
         .contains(
             "the header counts " + before.size(),
             finding,

@@ -48,7 +48,9 @@ record Salvage(Header stored, RegistryHeader header, Registry found) {
         "warning: changed and added records are kept as they are, a lost receipt lets its request run"
             + " twice, and a lost lock is free");
     out.println(
-        "stop all masters, and restore into a new schema, database or path, under the same registry name:");
+        "if a master still leads, do not stop it: it has the original records, so save with --master=LEADER_URL instead");
+    out.println(
+        "otherwise stop all masters, and restore into a new schema, database or path, under the same registry name:");
     out.println(
         "  registrar snapshot restore "
             + quoted(file)
