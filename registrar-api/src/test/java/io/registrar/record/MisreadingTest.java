@@ -136,7 +136,15 @@ class MisreadingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"last_number", "LAST-NUMBER", "LastNumber", "last.number", "lastnumber"})
+  @ValueSource(
+      strings = {
+        "last_number",
+        "LAST-NUMBER",
+        "LastNumber",
+        "last.number",
+        "lastnumber",
+        "_last number_"
+      })
   void anAbsentComponentThatIsStoredInAnotherSpellingIsLost(String stored) {
     record Counter(String id, long lastNumber) {}
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -149,6 +157,7 @@ class MisreadingTest {
             "'tolerant':{'X':1}", true,
             "'counters':[{'X':1,'lastNumber':2}]", false,
             "'counters':[{'X':null}]", false,
+            "'counters':[{'Xs':1,'last_':1,'_':1,'':1}]", false,
             "'counters':[{'next_number':1}],'map':{'X':1}", false);
     losses.forEach(
         (fields, loses) -> {

@@ -48,9 +48,8 @@ final class MisnamedFields extends DeserializationProblemHandler {
       String stored) {
     Collection<Object> known = reader == null ? null : reader.getKnownPropertyNames();
     if (known != null) {
-      String letters = letters(stored);
       for (Object declared : known) {
-        if (letters(declared.toString()).equalsIgnoreCase(letters)) {
+        if (resemble(declared.toString(), stored)) {
           SUSPECTS.get().put(stored, declared.toString());
         }
       }
@@ -69,7 +68,29 @@ final class MisnamedFields extends DeserializationProblemHandler {
     node.forEach(child -> confirm(suspects, child));
   }
 
-  private static String letters(String name) {
-    return name.replace("_", "").replace("-", "").replace(".", "").replace(" ", "");
+  /** Runs for each pair of an unknown and a declared name, so it ends at the first difference. */
+  private static boolean resemble(String one, String other) {
+    int i = skipSeparators(one, 0);
+    int j = skipSeparators(other, 0);
+    while (i < one.length() && j < other.length()) {
+      if (Character.toLowerCase(one.charAt(i)) != Character.toLowerCase(other.charAt(j))) {
+        return false;
+      }
+      i = skipSeparators(one, i + 1);
+      j = skipSeparators(other, j + 1);
+    }
+    return i == one.length() && j == other.length();
+  }
+
+  private static int skipSeparators(String name, int from) {
+    int at = from;
+    while (at < name.length() && isSeparator(name.charAt(at))) {
+      at++;
+    }
+    return at;
+  }
+
+  private static boolean isSeparator(char c) {
+    return c == '_' || c == '-' || c == '.' || c == ' ';
   }
 }
