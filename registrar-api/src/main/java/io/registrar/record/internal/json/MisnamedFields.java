@@ -11,6 +11,7 @@ import io.registrar.internal.LostFields;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,13 @@ final class MisnamedFields extends DeserializationProblemHandler {
   /** The unknown names that this thread has met, each with the declared name that it resembles. */
   private static final ThreadLocal<Map<String, String>> SUSPECTS =
       ThreadLocal.withInitial(HashMap::new);
+
+  /**
+   * Each reader's names, by their letters. Listing them for each unknown field doubles a read's
+   * cost.
+   */
+  private static final ThreadLocal<Map<JsonDeserializer<?>, Map<String, String>>> DECLARED =
+      ThreadLocal.withInitial(WeakHashMap::new);
 
   /**
    * Jackson asks no handler about a class with {@code ignoreUnknown}, which all are to us anyway.
@@ -46,12 +54,11 @@ final class MisnamedFields extends DeserializationProblemHandler {
       @Nullable JsonDeserializer<?> reader,
       Object bean,
       String stored) {
-    Collection<Object> known = reader == null ? null : reader.getKnownPropertyNames();
-    if (known != null) {
-      for (Object declared : known) {
-        if (resemble(declared.toString(), stored)) {
-          SUSPECTS.get().put(stored, declared.toString());
-        }
+    if (reader != null) {
+      Map<String, String> names = DECLARED.get().computeIfAbsent(reader, MisnamedFields::byLetters);
+      String declared = names.get(letters(stored));
+      if (declared != null) {
+        SUSPECTS.get().put(stored, declared);
       }
     }
     return false;
@@ -68,29 +75,23 @@ final class MisnamedFields extends DeserializationProblemHandler {
     node.forEach(child -> confirm(suspects, child));
   }
 
-  /** Runs for each pair of an unknown and a declared name, so it ends at the first difference. */
-  private static boolean resemble(String one, String other) {
-    int i = skipSeparators(one, 0);
-    int j = skipSeparators(other, 0);
-    while (i < one.length() && j < other.length()) {
-      if (Character.toLowerCase(one.charAt(i)) != Character.toLowerCase(other.charAt(j))) {
-        return false;
+  private static Map<String, String> byLetters(JsonDeserializer<?> reader) {
+    Map<String, String> names = new HashMap<>();
+    Collection<Object> known = reader.getKnownPropertyNames();
+    if (known != null) {
+      known.forEach(name -> names.put(letters(name.toString()), name.toString()));
+    }
+    return names;
+  }
+
+  private static String letters(String name) {
+    char[] letters = name.toCharArray();
+    int count = 0;
+    for (char c : letters) {
+      if (c != '_' && c != '-' && c != '.' && c != ' ') {
+        letters[count++] = Character.toLowerCase(c);
       }
-      i = skipSeparators(one, i + 1);
-      j = skipSeparators(other, j + 1);
     }
-    return i == one.length() && j == other.length();
-  }
-
-  private static int skipSeparators(String name, int from) {
-    int at = from;
-    while (at < name.length() && isSeparator(name.charAt(at))) {
-      at++;
-    }
-    return at;
-  }
-
-  private static boolean isSeparator(char c) {
-    return c == '_' || c == '-' || c == '.' || c == ' ';
+    return new String(letters, 0, count);
   }
 }
