@@ -55,7 +55,7 @@ final class EnsembleClient implements AutoCloseable {
   private final ConnectionProbe probe;
   private volatile boolean loginRefused;
 
-  private EnsembleClient(CuratorFramework curator, ConnectionSettings connection) {
+  EnsembleClient(CuratorFramework curator, ConnectionSettings connection) {
     this.curator = curator;
     this.connection = connection;
     this.probe = new ConnectionProbe(connection.address());

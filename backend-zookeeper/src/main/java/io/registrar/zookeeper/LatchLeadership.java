@@ -129,9 +129,9 @@ final class LatchLeadership implements Leadership, ExplainedLoss {
   @Override
   public void resign() {
     clock.end(); // first: Curator may block
+    clock.withdraw(latch::getLastPathIsLeader);
     if (started.getAndSet(false)) {
       try {
-        clock.withdraw(latch::getLastPathIsLeader);
         latch.close();
       } catch (IOException | IllegalStateException e) {
         LOG.warn("could not release the lease; it expires with the ZooKeeper session", e);

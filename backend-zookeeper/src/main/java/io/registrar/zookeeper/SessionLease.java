@@ -62,6 +62,7 @@ final class SessionLease {
   private final AtomicInteger unanswered = new AtomicInteger();
   private volatile Optional<String> value = Optional.empty();
   private volatile boolean forbidden;
+  private volatile boolean withdrawn;
   private Deadline valid = Deadline.after(ChronoUnit.FOREVER.getDuration()); // guarded by this
 
   SessionLease(EnsembleClient ensemble, String election, LastRenewal last) {
@@ -145,13 +146,19 @@ final class SessionLease {
 
   /**
    * Spares the successor its wait, after the end. The same transaction deletes the node, so a
-   * renewal that is sent later fails. Does not wait.
+   * renewal that is sent later fails, and so does a second withdrawal. Does not wait.
+   *
+   * <p>Each caller sends it until one has done so, because any of them may close the client next.
    */
   void withdraw(Supplier<String> node) {
+    if (withdrawn) {
+      return;
+    }
     value.ifPresent(
         own -> {
           ensemble.send(LeaderNode.deletion(node.get(), -1));
           last.ended(own); // in case the node or the connection is gone
+          withdrawn = true;
         });
   }
 

@@ -15,14 +15,18 @@ import io.registrar.spi.StorageException;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.apache.zookeeper.ZooDefs;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who waits for the last renewal of a lease, and who does not. */
@@ -101,6 +106,39 @@ class SuccessorWaitTest {
   }
 
   @Test
+  void nobodyWaitsAfterACloseThatOvertakesAnotherThreadsResignation() throws Exception {
+    Thread closer = Thread.currentThread();
+    AtomicBoolean othersStall = new AtomicBoolean();
+    CountDownLatch stalled = new CountDownLatch(1);
+    CountDownLatch closed = new CountDownLatch(1);
+    try (Storage anns = open(ENDLESS)) {
+      EnsembleClient client =
+          beforeEachCall(
+              ((ZooKeeperStorage) anns).ensemble(),
+              () -> {
+                if (othersStall.get() && !Thread.currentThread().equals(closer)) {
+                  stalled.countDown();
+                  closed.await();
+                }
+              });
+      LatchLeadership first =
+          new LatchLeadership(
+              client, ELECTION, "3:ann", new LastRenewal(client, ELECTION), it -> {});
+      first.start();
+      assertThat(first.awaitElection(io.registrar.spi.support.Deadline.after(LONG))).isTrue();
+      othersStall.set(true);
+      new Thread(first::resign).start();
+      assertThat(stalled.await(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
+
+      first.resign();
+    } finally {
+      closed.countDown();
+    }
+
+    assertThat(nodes.getData(ELECTION, false, null)).isEmpty();
+  }
+
+  @Test
   void nobodyWaitsForALeaderThatWasDeposed() throws Exception {
     try (Storage anns = open(ENDLESS)) {
       Leadership first = anns.election().campaign(ANN, LONG).orElseThrow();
@@ -167,6 +205,18 @@ class SuccessorWaitTest {
       assertThat(elector.ended().get(1, TimeUnit.MINUTES).explanation())
           .contains("renewals were too slow", "disks", "zk_session_timeout");
     }
+  }
+
+  private static EnsembleClient beforeEachCall(EnsembleClient real, Executable before) {
+    Object curator =
+        Proxy.newProxyInstance(
+            CuratorFramework.class.getClassLoader(),
+            new Class<?>[] {CuratorFramework.class},
+            (self, method, arguments) -> {
+              before.execute();
+              return method.invoke(real.curator(), arguments);
+            });
+    return new EnsembleClient((CuratorFramework) curator, real.connection());
   }
 
   private Storage open(Duration session) throws StorageException {
