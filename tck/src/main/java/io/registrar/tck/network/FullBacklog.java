@@ -3,6 +3,7 @@ package io.registrar.tck.network;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,15 +31,21 @@ final class FullBacklog implements AutoCloseable {
   /** Closes an accepted connection if it is one of these, and returns whether it was. */
   synchronized boolean discard(Socket accepted) throws IOException {
     for (SocketChannel filler : fillers) {
-      if (filler.isOpen()
-          && filler.finishConnect()
-          && filler.socket().getLocalPort() == accepted.getPort()) {
+      if (isConnected(filler) && filler.socket().getLocalPort() == accepted.getPort()) {
         accepted.close();
         filler.close();
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean isConnected(SocketChannel filler) throws IOException {
+    try {
+      return filler.isOpen() && filler.finishConnect();
+    } catch (SocketException refused) {
+      return false; // the accepted connection is another one, and must still be served
+    }
   }
 
   @Override
