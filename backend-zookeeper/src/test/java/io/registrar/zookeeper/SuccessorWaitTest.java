@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.Progress;
+import io.registrar.RegistryMove;
 import io.registrar.internal.ExplainedLoss;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderElector;
@@ -204,6 +206,23 @@ class SuccessorWaitTest {
 
       assertThat(elector.ended().get(1, TimeUnit.MINUTES).explanation())
           .contains("renewals were too slow", "disks", "zk_session_timeout");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aMoveWaitsForTheLeaseOfTheTargetsCrashedLeader(@TempDir Path work) throws Exception {
+    Duration session = Duration.ofSeconds(11);
+    nodes.setData(ELECTION, LastRenewal.newValue(session).getBytes(UTF_8), -1);
+    String source = "zk://" + server.getConnectString() + "/source";
+    try (LeaderElector elector =
+        LeaderElector.on("zookeeper", work, () -> Registries.open(source)).start()) {
+      elector.awaitLead(LONG);
+
+      elector.move(() -> open(session), new RegistryMove.Place("zookeeper", ""), Progress.NONE);
+
+      elector.awaitLead(LONG);
+      assertThat(bobs.election().leader(LONG)).isPresent().isEqualTo(elector.leader());
     }
   }
 

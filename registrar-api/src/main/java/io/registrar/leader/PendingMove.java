@@ -3,9 +3,12 @@ package io.registrar.leader;
 import io.registrar.RegistrarException;
 import io.registrar.RegistryMove;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.Election;
+import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,6 +17,9 @@ import java.util.concurrent.CompletableFuture;
  */
 final class PendingMove {
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
+
+  /** With the timeout above, it outlasts the longest session that ZooKeeper grants by default. */
+  private static final Duration LAST_LEASE = Duration.ofSeconds(40);
 
   private final StorageSource source;
   private final OpenStorage target;
@@ -48,10 +54,7 @@ final class PendingMove {
   /** Tries the target's election first, so that it fails or starts while the source serves. */
   private void tryElection(Candidate self) throws StorageException {
     if (target.election().isPresent()) {
-      target
-          .election()
-          .get()
-          .campaign(self, ELECTION_TIMEOUT)
+      win(target.election().get(), self)
           .orElseThrow(
               () ->
                   new UnavailableException(
@@ -59,6 +62,20 @@ final class PendingMove {
                           + " If it is a log that the registry has once left, move that log's directory aside on every master"))
           .resign();
     }
+  }
+
+  /**
+   * If nobody else leads, the election may be waiting for the lease of a leader that has crashed. A
+   * storage with members lacks its quorum then, and is refused without that wait.
+   */
+  private Optional<Leadership> win(Election election, Candidate self) throws StorageException {
+    Optional<Leadership> won = election.campaign(self, ELECTION_TIMEOUT);
+    if (won.isEmpty()
+        && target.members().isEmpty()
+        && election.leader(ELECTION_TIMEOUT).orElse(self).equals(self)) {
+      return election.campaign(self, LAST_LEASE);
+    }
+    return won;
   }
 
   /** Completes with whether the registry is active on the target. */
