@@ -43,7 +43,7 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
 
   /**
    * How long a close lets a poll finish. Every takeover closes a feed, and the pool logs an aborted
-   * connection as broken, with a stack trace.
+   * connection as broken.
    */
   private static final Duration LAST_POLL = Duration.ofMillis(500);
 

@@ -62,6 +62,7 @@ final class ReadPool implements AutoCloseable {
     // What each session has anyway. Unless it is told, the pool asks its first connection, and if
     // that answer is lost, it sets an invalid level on every later one and can never lend again.
     config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
+    BriefConnectionErrors.applyTo(config);
     config.validate();
     pool = new HikariPool(config);
   }
