@@ -85,15 +85,18 @@ final class Shutdown {
   /** Runs the closing on a thread of its own, and waits for it. */
   void close(Runnable closing) {
     FutureTask<?> task = new FutureTask<>(closing, true);
+    Deadline end = Deadline.after(left().plus(KEPT_FOR_CLOSING));
     Thread thread = Daemons.start("leader-close", task);
     try {
-      Uninterruptibly.get(Deadline.after(left().plus(KEPT_FOR_CLOSING)), task);
+      Uninterruptibly.get(end, task);
     } catch (TimeoutException e) {
       spend(limit());
       LOG.warn(
           "the elector has not closed its storage within {}, and goes on with that in the background",
           DurationText.format(limit().truncatedTo(ChronoUnit.SECONDS)));
-      LOG.debug("where it is", Daemons.whereIs(thread, limit().toSeconds()));
+      if (LOG.isDebugEnabled()) { // reading a stack can take seconds on a busy machine
+        LOG.debug("where it is", Daemons.whereIs(thread, limit().toSeconds()));
+      }
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Error error) {
         throw error;

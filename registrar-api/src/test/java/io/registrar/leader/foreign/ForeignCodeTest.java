@@ -56,6 +56,8 @@ class ForeignCodeTest {
   @TempDir private Path work;
   private final Logger library = (Logger) LoggerFactory.getLogger("io.registrar");
   private final Set<String> marksWithStacks = ConcurrentHashMap.newKeySet();
+  private final List<String> violations = new ArrayList<>();
+  private final Set<Place> sprung = EnumSet.noneOf(Place.class);
 
   /** This is unsynchronized, so that no master waits for the logging of the others. */
   private final UnsynchronizedAppenderBase<ILoggingEvent> stacks =
@@ -91,25 +93,31 @@ class ForeignCodeTest {
   void noMasterIsStuckInSilence() throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(80, Daemons.numbered(THREADS));
     try {
-      Map<Case, Future<Boolean>> results = new LinkedHashMap<>();
-      for (Case one : casesOf(threads.submit(this::passedWithoutATrap).get())) {
-        results.put(one, threads.submit(() -> judge(one)));
-      }
-      List<String> violations = new ArrayList<>();
-      Set<Place> sprung = EnumSet.noneOf(Place.class);
-      for (var result : results.entrySet()) {
-        try {
-          if (result.getValue().get()) {
-            sprung.add(result.getKey().place());
-          }
-        } catch (ExecutionException e) {
-          violations.add(result.getKey().mark() + " " + e.getCause().getMessage());
-        }
-      }
+      List<Case> cases = casesOf(threads.submit(this::passedWithoutATrap).get());
+      // The timed cases run apart. A JVM starts one thread at a time, and on a busy machine the
+      // others' steady starts can keep that of a close waiting beyond its limit.
+      judgeAll(cases.stream().filter(it -> it.phase() != Phase.CLOSING).toList(), threads);
+      judgeAll(cases.stream().filter(it -> it.phase() == Phase.CLOSING).toList(), threads);
       assertThat(violations).isEmpty();
-      assertThat(sprung).containsAll(results.keySet().stream().map(Case::place).toList());
+      assertThat(sprung).containsAll(cases.stream().map(Case::place).toList());
     } finally {
       threads.shutdownNow();
+    }
+  }
+
+  private void judgeAll(List<Case> cases, ExecutorService threads) throws InterruptedException {
+    Map<Case, Future<Boolean>> results = new LinkedHashMap<>();
+    for (Case one : cases) {
+      results.put(one, threads.submit(() -> judge(one)));
+    }
+    for (var result : results.entrySet()) {
+      try {
+        if (result.getValue().get()) {
+          sprung.add(result.getKey().place());
+        }
+      } catch (ExecutionException e) {
+        violations.add(result.getKey().mark() + " " + e.getCause().getMessage());
+      }
     }
   }
 
