@@ -33,7 +33,13 @@ public record BuiltRelease(Path checkout) {
       throws IOException, InterruptedException {
     return new BuiltRelease(
         ReleaseCheckout.built(
-            today().checkout, release.commit(), directory, "-pl", ":reference-master", "-am"));
+            today().checkout,
+            release.commit(),
+            directory,
+            "-Punchecked", // makes the jars of tests, which 1.3.0 needs
+            "-pl",
+            ":reference-master",
+            "-am"));
   }
 
   /** The command that starts a program: its module, and its main class. */
