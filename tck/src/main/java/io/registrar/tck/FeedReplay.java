@@ -48,7 +48,7 @@ final class FeedReplay {
 
   void commit(StorageSession session, Batch... batches) throws StorageException {
     for (Batch batch : batches) {
-      commit(session, batch, RegistryUnderTest.timeout());
+      commit(session, batch, RegistryUnderTest.timeout(batch));
     }
   }
 

@@ -214,6 +214,16 @@ final class RegistryUnderTest {
     return Deadline.scaled(CALL);
   }
 
+  /**
+   * The timeout of a commit, with a second more for each whole MiB of its batch, up to a minute. A
+   * batch of many MiB needs seconds of processor time, which the tests beside it stretch
+   * severalfold long before the machine counts as starved.
+   */
+  static Duration timeout(Batch batch) {
+    long seconds = CALL.toSeconds() + (batch.countedBytes() >> 20);
+    return Deadline.scaled(Duration.ofSeconds(Math.min(seconds, 60)));
+  }
+
   /** A session, ready for its first commit. */
   static StorageSession lead(Storage storage) throws StorageException {
     StorageSession session = storage.acquire("tck", Floor.NONE, timeout());
@@ -227,7 +237,7 @@ final class RegistryUnderTest {
   }
 
   static long commit(StorageSession session, Batch batch) throws StorageException {
-    return session.commit(batch, timeout());
+    return session.commit(batch, timeout(batch));
   }
 
   /** All records as of now, and the head with them. */

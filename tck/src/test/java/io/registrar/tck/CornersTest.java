@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Limits;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import io.registrar.tck.plain.MergingPlainStorage;
+import io.registrar.tck.plain.PlainSession;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each edge-case bug of {@link BrokenCorners} is caught by the test for that case. */
 class CornersTest {
@@ -46,6 +52,29 @@ class CornersTest {
   })
   void theSameStorageWithoutTheFaultIsAccepted(String correct, String test) throws Exception {
     assertThat(run("io.registrar.tck.plain." + correct, test)).isEmpty();
+  }
+
+  /** Correct, but on this machine a batch of 8 MiB needs more than an ordinary call's timeout. */
+  public static class SlowWithLargeBatches extends MergingPlainStorage {
+    @Override
+    public Limits limits() {
+      return new Limits(1 << 20, 8 << 20, Limits.LEAST_BATCH_KEYS);
+    }
+
+    @Override
+    protected long commit(PlainSession by, Duration timeout, Batch batch) throws StorageException {
+      if (timeout.toSeconds() < 3 * (batch.countedBytes() >> 20)) {
+        throw new UnavailableException("the commit ran out of time, and was rolled back");
+      }
+      return super.commit(by, timeout, batch);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"2_4_aBatchAtTheByteLimitIsOneCommit", "9_3_theLargestStepsAreOfOneVersion"})
+  void aLargeBatchGetsMoreTimeThanAnOrdinaryCall(String test) throws Exception {
+    assertThat(run(SlowWithLargeBatches.class.getName(), test)).isEmpty();
   }
 
   @Test
