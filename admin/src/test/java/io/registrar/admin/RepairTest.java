@@ -178,7 +178,7 @@ class RepairTest {
         List.of(
             "PUT /record", "DELETE /record", "POST /record/set-aside", "POST /record/take-back")) {
       assertThat(ask(master, route, new RecordKey(kind, "leading"), "").refused(403))
-          .contains("own");
+          .contains("own", "Records changed by hand");
     }
   }
 

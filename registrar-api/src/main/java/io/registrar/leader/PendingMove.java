@@ -59,7 +59,8 @@ final class PendingMove {
               () ->
                   new UnavailableException(
                       "this master cannot win the target's election; stop any master that leads there."
-                          + " If it is a log that the registry has once left, move that log's directory aside on every master"))
+                          + " If it is a log that the registry has once left, move that log's directory aside on every master."
+                          + " If it is a ZooKeeper whose last leader crashed, clear that lease as in docs/zookeeper.md"))
           .resign();
     }
   }

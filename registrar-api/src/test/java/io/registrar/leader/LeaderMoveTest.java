@@ -15,6 +15,7 @@ import io.registrar.memory.SharedMemory;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
+import io.registrar.spi.Candidate;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +93,19 @@ class LeaderMoveTest {
 
     elector.move(target, PLACE, Progress.NONE);
     assertThat(admit("a2")).containsExactly("a1", "a2");
+  }
+
+  @Test
+  @Tag("slow")
+  void aTargetWhoseElectionIsTakenIsRefusedWithTheWaysOut() throws Exception {
+    try (Storage other = target.open()) {
+      other.election().campaign(new Candidate("other", ""), Duration.ofSeconds(30)).orElseThrow();
+
+      assertThatThrownBy(() -> elector.move(target, PLACE, Progress.NONE))
+          .hasMessageContainingAll("stop any master", "directory aside", "clear that lease");
+    }
+
+    assertThat(master.ends).isEmpty();
   }
 
   @Test
