@@ -1,6 +1,7 @@
 package io.registrar.example.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.registrar.internal.Role;
 import io.registrar.memory.InMemoryStorage;
@@ -50,7 +51,13 @@ class MembersTest {
       assertThat(master.put("/members/2/address", "{\"address\":\"h9:3\"}").status())
           .isEqualTo(409);
       assertThat(master.put("/members/3/address", "{}").status()).isEqualTo(400);
-      assertThat(master.get("/history").json().toString()).contains("member moved", "h9:3");
+      // The answer does not wait for the history, which cannot be written without a quorum.
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(
+              () ->
+                  assertThat(master.get("/history").json().toString())
+                      .contains("member moved", "h9:3"));
     }
   }
 
