@@ -37,6 +37,9 @@ class StalledLeaderTest {
           .expiring(it -> Optional.of(it.renewed()), KEPT)
           .withGrace(KEPT.multipliedBy(2));
 
+  /** Expiry's own operations take places in the queue too, at any moment. */
+  private static final int CAPACITY = 8;
+
   record Lease(String id, Instant renewed) {}
 
   private final SharedMemory memory = new SharedMemory();
@@ -47,7 +50,8 @@ class StalledLeaderTest {
   void leadBeyondTheFirstGrace() throws Exception {
     var options = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).types(List.of(TYPE));
     registrar =
-        Registrar.recover(memory.open(), options.trustedClock(clock).queueCapacity(1).build());
+        Registrar.recover(
+            memory.open(), options.trustedClock(clock).queueCapacity(CAPACITY).build());
     clock.advance(TYPE.grace());
     renew();
   }
@@ -114,6 +118,9 @@ class StalledLeaderTest {
         });
     running.await();
     var queued = registrar.apply(RegistryEdit::fencingToken);
+    for (int i = 1; i < CAPACITY; i++) {
+      registrar.apply(edit -> true);
+    }
     assertThatThrownBy(this::renew).isInstanceOf(BusyException.class);
     clock.advance(Duration.ofMinutes(1));
     goOn.complete(true);
