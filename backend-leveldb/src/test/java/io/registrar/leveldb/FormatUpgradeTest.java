@@ -57,7 +57,7 @@ class FormatUpgradeTest {
     try (Storage old = TestStores.open(work)) {
       write(old, "c");
     }
-    // What is left of one that was killed before it had changed anything.
+    // An upgrade that was killed before its first change leaves this file.
     Files.write(work.resolve("registry.leveldb/FORMAT1.new"), "Regis".getBytes(UTF_8));
     try (Storage storage = openNext("registry")) {
       storage.upgrade(NEXT, TestStores.SOON);

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class StallableEnsemble implements Faults.ReplicatedEngine {
   private static final Map<Path, StallableEnsemble> RUNNING = new ConcurrentHashMap<>();
 
-  /** Whom the kit's writer and readers get, counted from the primary. */
+  /** The members that successive opens return, as offsets from the primary. */
   private static final int[] OPENED = {0, 0, 1, 2, 1};
 
   /** Later than all that members announce, so that their gossip does not bypass the proxies. */

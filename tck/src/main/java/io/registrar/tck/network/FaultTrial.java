@@ -187,7 +187,7 @@ final class FaultTrial {
         start(
             () -> {
               script.call();
-              // The first may only have found out that its connection is gone.
+              // Call again: the first call may only have noticed the broken connection.
               if ((cut || silent) && injector.count() == 0) {
                 script.call();
               }

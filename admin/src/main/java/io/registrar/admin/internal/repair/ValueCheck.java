@@ -52,7 +52,7 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
     return innermost(failure) instanceof NullPointerException;
   }
 
-  /** That of {@code requireNonNull} may name the field, also one that is missing. */
+  /** Prepends the root cause's message, in which {@code requireNonNull} may name the field. */
   private static String withMessage(String explanation, Throwable failure) {
     String message = innermost(failure).getMessage();
     return message == null ? explanation : message + ": " + explanation;
@@ -63,7 +63,7 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
     return cause == null ? failure : innermost(cause);
   }
 
-  /** How expiry threatens this value; empty if not soon, or if the value cannot be read. */
+  /** Says that this value expires soon; empty if it does not, or cannot be read. */
   Optional<String> expiry(byte[] value) {
     return fault(value).isPresent() ? Optional.empty() : type.flatMap(it -> expiry(it, value));
   }

@@ -138,7 +138,7 @@ record MySqlRecords(String name) implements SqlRecords {
       handle.execute("commit");
       return step == null ? new ChangeEvent.StartFromSnapshot(polled) : step;
     } catch (SQLException | RuntimeException e) {
-      Watchdog.abort(handle.getConnection()); // or its next user would read this old state
+      Watchdog.abort(handle.getConnection()); // the open transaction must not be reused
       throw e;
     }
   }

@@ -143,7 +143,7 @@ class FailoverAtScaleTest {
     return ChildMaster.start(work(), 0, flags);
   }
 
-  /** Has the first so many agents of the fleet register; how many seconds that took. */
+  /** Registers this many agents, and returns the seconds that it took. */
   private double register(ChildMaster master, int agents) throws Exception {
     FleetPlan plan = new FleetPlan(agents, 64, 0, Duration.ZERO, Duration.ofMinutes(1));
     long start = System.nanoTime();
@@ -155,7 +155,7 @@ class FailoverAtScaleTest {
     return (System.nanoTime() - start) / 1e9;
   }
 
-  /** Whether so many are unreachable; never more than 1,000 a second since then. */
+  /** Whether {@code goal} agents are unreachable. Fails if over 1,000 a second were marked. */
   private boolean keepsToTheRate(ChildMaster master, long earliest, int goal) throws Exception {
     int unreachable = get(master, "/failover").get("unreachable").asInt();
     double seconds = (System.nanoTime() - earliest) / 1e9;
@@ -163,7 +163,7 @@ class FailoverAtScaleTest {
     return unreachable == goal;
   }
 
-  /** Whom the master was told of as unreachable, as its log says. */
+  /** The agents that the master has logged as unreachable. */
   private List<String> toldOf() throws IOException {
     try (Stream<String> lines = Files.lines(directory.resolve("master.err"))) {
       return lines

@@ -40,7 +40,8 @@ final class Http2Exchange {
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
   /**
-   * Of the connection and of the stream. Neither server begins with less, and no answer has more.
+   * The flow-control windows of the connection and the stream. Neither server begins with smaller
+   * ones, and every answer fits into them.
    */
   private final int[] windows = {65_535, 65_535};
 
