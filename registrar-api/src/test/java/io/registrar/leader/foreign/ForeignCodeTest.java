@@ -154,7 +154,7 @@ class ForeignCodeTest {
         return false;
       }
       if (one.behaviour() != Behaviour.CALLS_BACK
-          && !(one.blocks() && MAY_BLOCK.contains(one.place()))) {
+          && !(one.blocks() && mayBlock(one, life.trap.sprung.join()))) {
         requireReport(one, life);
       }
       if (one.behaviour() == Behaviour.RETURNS_LATE) {
@@ -169,6 +169,12 @@ class ForeignCodeTest {
       LifeCycle.until("a master that serves", life::isServed);
       return true;
     }
+  }
+
+  /** A close does not wait for expiry's thread, and a closed elector watches no calls. */
+  private static boolean mayBlock(Case one, Thread blocked) {
+    return MAY_BLOCK.contains(one.place())
+        || (one.phase() == Phase.CLOSING && blocked.getName().startsWith("registrar-expiry"));
   }
 
   private void requireReport(Case one, LifeCycle life) {
