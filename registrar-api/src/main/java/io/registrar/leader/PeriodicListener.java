@@ -13,7 +13,6 @@ import org.slf4j.LoggerFactory;
 
 /** Repeats a task for as long as a term lasts, whatever becomes of a single run. */
 final class PeriodicListener implements LeaderListener {
-  private static final Logger LOG = LoggerFactory.getLogger(PeriodicListener.class);
   private static final Duration LEASE_POLL = Duration.ofMillis(20);
 
   private final Duration pause;
@@ -46,7 +45,7 @@ final class PeriodicListener implements LeaderListener {
             term.map(Term::isOver).orElseGet(inner::isEnding)
                 || inner.isFailing()
                 || inner.hasTerminated();
-    try (TaskFailures failures = new TaskFailures(name, LOG, inner.calls())) {
+    try (TaskFailures failures = new TaskFailures(name, log(), inner.calls())) {
       while (!over.getAsBoolean()) {
         boolean mayRun = term.map(Term::holdsLease).orElse(true);
         if (mayRun && !over.getAsBoolean()) {
@@ -70,12 +69,13 @@ final class PeriodicListener implements LeaderListener {
       throw e;
     } catch (Throwable e) { // an overflow of the stack would end each successor too
       if (over.getAsBoolean()) {
-        LOG.warn(
-            "{} was in mid-run when its term ended, so the next leader may repeat its work"
-                + " (holdLead() lets a run finish before a stop): {}",
-            name,
-            e.toString());
-        LOG.debug("where the run has ended", e);
+        log()
+            .warn(
+                "{} was in mid-run when its term ended, so the next leader may repeat its work"
+                    + " (holdLead() lets a run finish before a stop): {}",
+                name,
+                e.toString());
+        log().debug("where the run has ended", e);
       } else {
         failures.failed(e);
       }
@@ -85,5 +85,10 @@ final class PeriodicListener implements LeaderListener {
   @Override
   public String toString() {
     return name;
+  }
+
+  /** Not a constant, because a listener may be declared before {@code main} has set up logging. */
+  private static Logger log() {
+    return LoggerFactory.getLogger(PeriodicListener.class);
   }
 }

@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Warns, once for each class, of Jackson 3's annotations in a stored type. They may be there only
  * for HTTP, so they are neither refused nor honoured.
+ *
+ * <p>It asks for a logger only to warn, because types are often declared before {@code main} has
+ * set up logging.
  */
 final class IgnoredAnnotations {
-  private static final Logger LOG = LoggerFactory.getLogger(IgnoredAnnotations.class);
   private static final String JACKSON_3 = "tools.jackson.";
   private static final String JACKSON_2 = "com.fasterxml.jackson.";
   private static final ClassValue<AtomicBoolean> INSPECTED =
@@ -49,7 +50,8 @@ final class IgnoredAnnotations {
       try {
         inspect(plain);
       } catch (LinkageError | RuntimeException e) { // as for a field whose class is absent
-        LOG.debug("cannot look for Jackson 3's annotations in {}", plain.getName(), e);
+        // Jackson reports such a class if it needs it. A line here would start the host's logging.
+        return;
       }
     }
   }
@@ -75,12 +77,13 @@ final class IgnoredAnnotations {
         .forEach(it -> warnOf(it.value()));
     List<String> ignored = parts.stream().flatMap(IgnoredAnnotations::on).distinct().toList();
     if (!ignored.isEmpty()) {
-      LOG.warn(
-          "Jackson 3's {} in {} is ignored, because records are stored with Jackson 2. Add Jackson 2's"
-              + " annotation only if the existing records were stored with it; otherwise that would misread them."
-              + " See \"Jackson 3\" in docs/records.md",
-          String.join(" and ", ignored),
-          type.getName());
+      LoggerFactory.getLogger(IgnoredAnnotations.class)
+          .warn(
+              "Jackson 3's {} in {} is ignored, because records are stored with Jackson 2. Add Jackson 2's"
+                  + " annotation only if the existing records were stored with it; otherwise that would misread them."
+                  + " See \"Jackson 3\" in docs/records.md",
+              String.join(" and ", ignored),
+              type.getName());
     }
   }
 
