@@ -18,9 +18,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Fields that this program does not know, at any depth, survive when it rewrites the record. So
  * does a value that its enum does not have, if a constant marked {@code @JsonEnumDefaultValue}
- * represents it and is left unchanged. A field renamed with {@code @JsonAlias} is read under its
- * former names, too, and written under the present one. Text with U+0000 is refused, because not
- * every engine can represent it.
+ * represents it and is left unchanged. As the key of a map, such a value is read with a loss, and a
+ * warning says so. A field renamed with {@code @JsonAlias} is read under its former names, too, and
+ * written under the present one. Text with U+0000 is refused, because not every engine can
+ * represent it.
  *
  * @param <V> a {@code record}
  */

@@ -12,6 +12,8 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.KeyDeserializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
@@ -27,9 +29,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes the fields whose type cannot hold what is stored: a {@link Narrowing}, or a set for an
- * array with duplicates. It changes no result, because a master that reads such a record must still
- * lead.
+ * Notes the fields whose type cannot hold what is stored: a {@link Narrowing}, a map with {@link
+ * LossyKeys}, or a set for an array with duplicates. It changes no result, because a master that
+ * reads such a record must still lead.
  */
 final class LossyReads {
   private LossyReads() {}
@@ -38,18 +40,29 @@ final class LossyReads {
    * @param ownModules whether the embedder has added modules, which may write a time in any form
    */
   static SimpleModule module(boolean ownModules) {
-    SimpleModule module = new SimpleModule("lossy reads noted");
-    module.setDeserializerModifier(new Modifier(ownModules));
-    return module;
+    return new SimpleModule("lossy reads noted") {
+      @Override
+      public void setupModule(SetupContext context) {
+        context.addBeanDeserializerModifier(new Modifier(ownModules, context.getOwner()));
+      }
+    };
   }
 
   private static final class Modifier extends BeanDeserializerModifier {
     private static final long serialVersionUID = 1L;
 
     private final boolean ownModules;
+    private final ObjectMapper mapper;
 
-    Modifier(boolean ownModules) {
+    Modifier(boolean ownModules, ObjectMapper mapper) {
       this.ownModules = ownModules;
+      this.mapper = mapper;
+    }
+
+    @Override
+    public KeyDeserializer modifyKeyDeserializer(
+        DeserializationConfig config, JavaType type, KeyDeserializer usual) {
+      return LossyKeys.noting(usual, type, mapper);
     }
 
     @Override
