@@ -163,7 +163,11 @@ final class ElectorLoop {
 
   /** Whether the loop waits for the calling thread, which therefore must not wait for it. */
   boolean isCalledFromWithin() {
-    return Thread.currentThread() == thread || term.filter(Term::isCalledByMaster).isPresent();
+    return Thread.currentThread() == thread || isCalledByListener();
+  }
+
+  boolean isCalledByListener() {
+    return term.filter(Term::isCalledByMaster).isPresent();
   }
 
   private void run() {

@@ -140,6 +140,11 @@ public class LeaderElector implements AutoCloseable {
     public boolean neverLeads() {
       return super.state.neverLeads();
     }
+
+    @Override
+    public boolean isCalledByListener() {
+      return super.loop.isCalledByListener();
+    }
   }
 
   /**

@@ -36,14 +36,14 @@ final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, 
 
   /** In the default phase. A run may end only when Spring goes on, so this waits for none. */
   static void begin(ApplicationContext context, LeaderElector elector) {
+    if (isCalledByListener(elector)) {
+      context.getBean(ClosingListener.class).begin();
+    }
     ApplicationStop locks = context.getBeanProvider(ApplicationStop.class).getIfAvailable();
     if (locks == null || !locks.stopGranting.getAsBoolean()) {
       handOver(context, elector, () -> {});
     } else {
-      locks.standingDown =
-          CompletableFuture.runAsync(
-              () -> handOver(context, elector, locks.awaitRuns),
-              task -> new Thread(task, "registrar-stand-down").start());
+      locks.standingDown = onOwnThread(() -> handOver(context, elector, locks.awaitRuns));
     }
   }
 
@@ -54,9 +54,25 @@ final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, 
     if (gate.getIfAvailable() != null && elector instanceof StarterHooks staged) {
       staged.markEnding();
     }
+    ClosingListener closing = context.getBean(ClosingListener.class);
+    closing.deferInterrupt();
     gate.ifAvailable(WriteGate::closeAndDrain);
-    elector.standDown();
+    elector.standDown(); // on this thread, so that it refuses a caller inside an operation
+    if (isCalledByListener(elector)) {
+      // The other listeners still need their beans. The term gives up on this one after its limit.
+      onOwnThread(elector::standDown).join();
+    }
+    closing.deferInterrupt();
     gate.ifAvailable(WriteGate::linger);
+  }
+
+  private static boolean isCalledByListener(LeaderElector elector) {
+    return elector instanceof StarterHooks hooks && hooks.isCalledByListener();
+  }
+
+  private static CompletableFuture<Void> onOwnThread(Runnable steps) {
+    return CompletableFuture.runAsync(
+        steps, task -> new Thread(task, "registrar-stand-down").start());
   }
 
   @Override
@@ -90,6 +106,7 @@ final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, 
     standingDown = null;
     if (begun != null) {
       begun.join();
+      context.getBean(ClosingListener.class).deferInterrupt();
     }
   }
 }

@@ -10,12 +10,16 @@ import java.util.function.Predicate;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
-/** Keeps the JVM of an application without a web server running: the elector has only daemons. */
+/** Keeps the JVM running while no web server does: the elector has only daemons. */
 final class KeepAlive {
   private static final Set<LeaderEnd.Reason> FAILURES =
       EnumSet.complementOf(EnumSet.of(LeaderEnd.Reason.CLOSED, LeaderEnd.Reason.RESIGNED));
+
+  private static final long LOOK_MILLIS = 100;
+  private static final long EXIT_WITHIN_MILLIS = 10_000;
 
   private KeepAlive() {}
 
@@ -31,10 +35,30 @@ final class KeepAlive {
               failIfLast(starter);
             }
           };
-      Thread thread = new Thread(keep, "registrar-keep-alive");
-      thread.setDaemon(false);
-      thread.start();
+      during(keep);
     }
+  }
+
+  /** Otherwise the JVM would end with status 0 before a daemon could exit with its own status. */
+  static void whileCallerCloses(ConfigurableApplicationContext context) {
+    Thread caller = Thread.currentThread();
+    during(
+        () -> {
+          try {
+            while (caller.isAlive() && context.isActive()) {
+              caller.join(LOOK_MILLIS);
+            }
+            caller.join(EXIT_WITHIN_MILLIS);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
+  }
+
+  private static void during(Runnable wait) {
+    Thread thread = new Thread(wait, "registrar-keep-alive");
+    thread.setDaemon(false);
+    thread.start();
   }
 
   /** If the JVM would now end with status 0, a supervisor would not restart it. */

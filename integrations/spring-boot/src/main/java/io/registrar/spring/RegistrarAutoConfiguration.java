@@ -32,6 +32,7 @@ import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEn
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -69,6 +70,11 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     }
     adjustments.orderedStream().forEach(adjustment -> adjustment.accept(builder));
     return builder.start();
+  }
+
+  @Bean
+  static ClosingListener registrarClosingListener(ConfigurableApplicationContext context) {
+    return new ClosingListener(context);
   }
 
   private LeaderElector elector() {

@@ -9,4 +9,7 @@ public interface StarterHooks {
   void markEnding();
 
   boolean neverLeads();
+
+  /** Whether the caller is a listener of the current term, for whom standing down does not wait. */
+  boolean isCalledByListener();
 }
