@@ -71,7 +71,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.session</groupId>
-      <artifactId>spring-session-core</artifactId>
+      <artifactId>spring-session-jdbc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

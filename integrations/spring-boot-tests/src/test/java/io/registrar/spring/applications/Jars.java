@@ -23,7 +23,7 @@ enum Jars {
   UNDERTOW("/io/undertow/|/jakarta.servlet-api/|/jakarta.websocket"),
   NETTY("/reactor-netty|/io/netty/|/spring-boot-(reactor-)?netty/"),
   OF_OTHER_TESTS(
-      "/spring-security-(?!crypto)|/spring-(session-core|jdbc|test)/|/org/eclipse/jetty/"
+      "/spring-security-(?!crypto)|/spring-(session-[a-z]+|jdbc|test)/|/org/eclipse/jetty/"
           + "|/bouncycastle/|/tomcat-(jdbc|juli)/|/commons-(dbcp2|pool2)/|/jakarta.transaction-api/"
           + "|/spring-boot-(security|jdbc|sql|transaction|persistence|test|test-autoconfigure|[a-z]+-test)/");
 

@@ -6,6 +6,7 @@ import io.registrar.spring.internal.RegistrarProperties;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.MultipartConfigElement;
+import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -48,6 +49,17 @@ final class FilterBeans {
         new BodyBudget(
             Objects.requireNonNullElseGet(given.forward().maxKept(), BodyBudget::defaultLimit));
     return new First(new ArrivalFilter(gate, exempt, budget, formats), 1);
+  }
+
+  /** Covers includes too, because Tomcat includes the error page of a committed response. */
+  @Bean
+  FilterRegistrationBean<Filter> registrarDetachedSessionFilter() {
+    Filter filter =
+        (request, response, chain) ->
+            chain.doFilter(DetachedSession.keepDetached(request), response);
+    var registration = new First(filter, 2);
+    registration.setDispatcherTypes(EnumSet.complementOf(EnumSet.of(DispatcherType.REQUEST)));
+    return registration;
   }
 
   /** After security, wherever the application has put that. */

@@ -92,7 +92,9 @@ final class ForwardedRequest {
     }
     ClassicHttpResponse answer;
     try {
-      answer = connection.exchange(toSend(connection));
+      ClassicHttpRequest request = toSend(connection);
+      DetachedSession.detachFrom(filtered); // the leader may serve it even if no answer comes
+      answer = connection.exchange(request);
     } catch (IOException | HttpException e) {
       LOG.warn("the leader has not answered {}: {}", this, e.toString());
       Problem.UNKNOWN_OUTCOME.send(response);
