@@ -64,7 +64,7 @@ final class SessionSetup {
    */
   private static void setSchema(Connection connection) throws SQLException {
     Properties url = Driver.parseURL(connection.getMetaData().getURL(), null);
-    String schema = url == null ? null : PGProperty.CURRENT_SCHEMA.getOrNull(url);
+    String schema = url == null ? null : url.getProperty(PGProperty.CURRENT_SCHEMA.getName());
     if (schema != null) {
       String literal = connection.unwrap(PGConnection.class).escapeLiteral(schema);
       try (Statement statement = PoolerProbe.statement(connection)) {
