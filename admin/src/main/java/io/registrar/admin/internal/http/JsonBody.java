@@ -98,6 +98,22 @@ public final class JsonBody {
     return value.isNumber() && value.doubleValue() == Math.rint(value.doubleValue());
   }
 
+  /** A number of 64 bits from {@link JsonDocument#parseExact}. Protobuf's JSON quotes these. */
+  public long int64(String field) {
+    JsonNode value = required(field);
+    try {
+      return value.isNumber()
+          ? value.decimalValue().longValueExact()
+          : Long.parseLong(value.asText());
+    } catch (ArithmeticException | NumberFormatException e) {
+      throw wrong(path + field, "a whole number of at most 64 bits", value);
+    }
+  }
+
+  public boolean has(String field) {
+    return body.has(field);
+  }
+
   public double number(String field) {
     return amount(path + field, required(field));
   }
@@ -117,7 +133,15 @@ public final class JsonBody {
   }
 
   public Instant instant(String field) {
-    return time(field, "a time such as 2030-01-31T12:00:00Z", required(field), Instant::parse);
+    if (TimeText.lacksOffset(text(field))) {
+      throw RequestException.malformed(
+          "the offset is missing from the time in the field '"
+              + path
+              + field
+              + "': add Z for UTC, or one such as +01:00; got "
+              + JsonDocument.shown(required(field)));
+    }
+    return time(field, "a time such as 2030-01-31T12:00:00Z", required(field), TimeText::parse);
   }
 
   public Map<String, String> texts(String field) {
@@ -193,7 +217,7 @@ public final class JsonBody {
   }
 
   /** Parses an ISO 8601 duration, except for years and months, whose length varies. */
-  private static Duration duration(CharSequence text) {
+  private static Duration duration(String text) {
     Matcher weeks = WEEKS.matcher(text);
     return weeks.matches()
         ? Duration.ofDays(7 * Long.parseLong(weeks.group(1)))
@@ -228,6 +252,6 @@ public final class JsonBody {
 
   @FunctionalInterface
   private interface TimeReader<T> {
-    T read(CharSequence text);
+    T read(String text);
   }
 }

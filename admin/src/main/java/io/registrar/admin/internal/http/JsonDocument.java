@@ -8,12 +8,13 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.List;
 
-/** Parses a request body as one JSON object, rejecting duplicate fields and trailing content. */
+/** Parses a request body as one JSON value, rejecting duplicate fields and trailing content. */
 public final class JsonDocument {
   private static final int MAX_QUOTED_LENGTH = 60;
   private static final String DUPLICATE_FIELD = "Duplicate field";
@@ -32,15 +33,36 @@ public final class JsonDocument {
    * @param fields the allowed field names, for the error message
    */
   public static JsonNode parse(byte[] bytes, List<String> fields) {
-    JsonNode node;
+    return requireObject(parseAny(bytes), fields);
+  }
+
+  /** Reads an object without rounding a number that has a fraction or an exponent. */
+  public static JsonNode parseExact(byte[] bytes, List<String> fields) {
+    try {
+      return requireObject(
+          read(JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS), bytes), fields);
+    } catch (NumberFormatException e) {
+      throw RequestException.malformed("the body has a number whose exponent is out of range");
+    }
+  }
+
+  /** Reads a value of any type. */
+  public static JsonNode parseAny(byte[] bytes) {
+    return read(JSON.reader(), bytes);
+  }
+
+  private static JsonNode read(ObjectReader reader, byte[] bytes) {
     try {
       // A factory remembers names, and those of one body must not get another refused.
-      node = JSON.reader().with(JSON.getFactory().copy()).readTree(bytes);
+      return reader.with(JSON.getFactory().copy()).readTree(bytes);
     } catch (JsonProcessingException e) {
       throw RequestException.malformed(explain(e));
     } catch (IOException e) {
       throw RequestException.malformed("the body is not valid JSON in UTF-8");
     }
+  }
+
+  public static JsonNode requireObject(JsonNode node, List<String> fields) {
     if (!node.isObject()) {
       throw RequestException.malformed(
           "the body must be a JSON object with "
