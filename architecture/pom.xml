@@ -11,7 +11,7 @@
 
   <artifactId>architecture</artifactId>
   <name>Registrar: rules of the architecture</name>
-  <description>The tests of which package may use which, over all modules. Nothing here is published.</description>
+  <description>The tests of which package may use which, over all modules, and of libraries that are too old. Nothing here is published.</description>
 
   <properties>
     <module.name>io.registrar.architecture</module.name>
@@ -123,6 +123,30 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>old-libraries</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/old-libraries</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.17.2</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.17.2</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.13.5</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.17.2</version></artifactItem>
+                <artifactItem><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>3.1.4</version></artifactItem>
+                <artifactItem><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>2.5.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>5.2.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.4.14</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>11.0.26</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>

@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Library;
 import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCalls;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 /**
  * [For embedders] A registrar's configuration; see {@link #leading} for the defaults. Immutable.
@@ -52,6 +54,11 @@ public final class RegistrarOptions {
   private final List<RecordType<?>> types;
 
   private RegistrarOptions(Builder settings) {
+    try { // here, because every start builds its options on the caller's thread
+      var unused = TreePMap.<String, String>empty();
+    } catch (LinkageError e) {
+      throw Library.PCOLLECTIONS.unfit(e, RegistrarOptions.class);
+    }
     this.settings = settings.copy();
     this.types = List.copyOf(settings.types.values());
   }

@@ -5,6 +5,7 @@ import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.admin.internal.route.Extension;
+import io.registrar.internal.Library;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.spi.OptionSpelling;
@@ -64,6 +65,16 @@ public final class AdminServer implements AutoCloseable {
   public static AdminServer start(
       LeaderElector elector, Map<String, String> options, OptionSpelling spelling)
       throws IOException {
+    try {
+      return listen(elector, options, spelling);
+    } catch (LinkageError e) {
+      throw Library.explain(e, AdminServer.class, Library.JETTY, Library.JACKSON);
+    }
+  }
+
+  private static AdminServer listen(
+      LeaderElector elector, Map<String, String> options, OptionSpelling spelling)
+      throws IOException {
     AdminSettings settings =
         EmbedderOptions.read(
             options, spelling, ElectorView.of(elector).placement().options().types());
@@ -83,7 +94,7 @@ public final class AdminServer implements AutoCloseable {
       port.close();
       String at = ListenFlags.inUrl(listen.ip()) + ":" + listen.port();
       throw new IOException("the admin port cannot listen on " + at + ": " + e.getMessage(), e);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | LinkageError e) {
       port.close();
       throw e;
     }

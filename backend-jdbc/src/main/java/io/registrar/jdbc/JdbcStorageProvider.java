@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Library;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.mysql.MySqlDialect;
 import io.registrar.jdbc.internal.postgres.PostgresDialect;
@@ -146,9 +147,13 @@ public final class JdbcStorageProvider implements StorageProvider {
           "a URL is visible in process lists and must not hold a password: leave it out, and give"
               + " {jdbc_password_file}=PATH");
     }
-    return url.startsWith("jdbc:mariadb:") || url.startsWith("jdbc:mysql:")
-        ? new MySqlDialect(url, driverProperties).address()
-        : new PostgresDialect(url, TableVersion.ALL, driverProperties).address();
+    try {
+      return url.startsWith("jdbc:mariadb:") || url.startsWith("jdbc:mysql:")
+          ? new MySqlDialect(url, driverProperties).address()
+          : new PostgresDialect(url, TableVersion.ALL, driverProperties).address();
+    } catch (LinkageError e) {
+      throw Library.explain(e, JdbcStorageProvider.class, Library.POSTGRESQL);
+    }
   }
 
   /** A lease that expires before it can be renewed would make leadership flap. */
@@ -203,7 +208,12 @@ public final class JdbcStorageProvider implements StorageProvider {
    */
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
-    return JdbcStorage.open(
-        settings.registry(), JdbcSettings.of(settings, detour, supply), timeout);
+    try {
+      return JdbcStorage.open(
+          settings.registry(), JdbcSettings.of(settings, detour, supply), timeout);
+    } catch (LinkageError e) {
+      throw Library.explain(
+          e, JdbcStorageProvider.class, Library.JDBI, Library.HIKARI, Library.POSTGRESQL);
+    }
   }
 }

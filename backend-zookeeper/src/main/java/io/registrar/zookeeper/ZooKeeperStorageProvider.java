@@ -93,6 +93,10 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
 
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
+    return ClientLibraries.explaining(() -> connect(settings, timeout));
+  }
+
+  private Storage connect(StorageSettings settings, Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     ConnectionSettings connection = connection(settings);
     Layout layout = Layout.of(connection.address().path(), settings.registry());

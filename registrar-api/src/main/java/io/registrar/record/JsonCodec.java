@@ -1,6 +1,7 @@
 package io.registrar.record;
 
 import com.fasterxml.jackson.databind.Module;
+import io.registrar.internal.Library;
 import io.registrar.record.internal.json.FastJson;
 import io.registrar.record.internal.json.JacksonCodec;
 import io.registrar.record.internal.json.RoundTripCheck;
@@ -41,7 +42,7 @@ public final class JsonCodec<V> implements Codec<V> {
     roundTripCheck = new RoundTripCheck(type);
     // Where Jackson is sure to be needed, the first operation should not wait for it to load.
     if (fast == null) {
-      general = new JacksonCodec<>(type);
+      general = jackson(type, modules);
       IgnoredAnnotations.warnOf(type);
     }
   }
@@ -51,7 +52,7 @@ public final class JsonCodec<V> implements Codec<V> {
     this.modules = modules;
     fast = null;
     roundTripCheck = new RoundTripCheck(type);
-    general = new JacksonCodec<>(type, modules);
+    general = jackson(type, modules);
   }
 
   /** A codec for values of this class. */
@@ -73,6 +74,7 @@ public final class JsonCodec<V> implements Codec<V> {
    * @since 1.1.0
    */
   public JsonCodec<V> withModules(Module... more) {
+    requireJackson();
     List<Module> all = Stream.concat(modules.stream(), List.of(more).stream()).toList();
     for (Module module : JacksonCodec.ignored(all)) {
       LoggerFactory.getLogger(JsonCodec.class)
@@ -141,10 +143,27 @@ public final class JsonCodec<V> implements Codec<V> {
     return fast == null ? null : fast.encode(value);
   }
 
+  private static <V> JacksonCodec<V> jackson(Class<V> type, List<Module> modules) {
+    requireJackson();
+    try {
+      return modules.isEmpty() ? new JacksonCodec<>(type) : new JacksonCodec<>(type, modules);
+    } catch (LinkageError e) { // which may also be about a class of the record
+      throw Library.explain(e, JsonCodec.class, Library.JACKSON);
+    }
+  }
+
+  private static void requireJackson() {
+    try {
+      JacksonCodec.load();
+    } catch (LinkageError e) {
+      throw Library.JACKSON.unfit(e, JsonCodec.class);
+    }
+  }
+
   private JacksonCodec<V> general() {
     JacksonCodec<V> codec = general;
     if (codec == null) {
-      codec = new JacksonCodec<>(type);
+      codec = jackson(type, modules);
       general = codec;
     }
     return codec;

@@ -55,6 +55,11 @@ public final class JacksonCodec<V> {
     roundTripCheck = new RoundTripCheck(type);
   }
 
+  /** Sets Jackson up, and touches no class of the application. */
+  public static void load() {
+    var unused = JsonMapping.USUAL;
+  }
+
   /** Those of the modules that have no effect, because a codec has one of their name already. */
   public static List<Module> ignored(List<Module> modules) {
     return JsonMapping.repeated(modules);

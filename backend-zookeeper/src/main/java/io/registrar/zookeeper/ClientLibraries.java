@@ -1,0 +1,33 @@
+package io.registrar.zookeeper;
+
+import io.registrar.internal.Library;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import org.apache.curator.framework.recipes.leader.LeaderLatch;
+
+/** Says at the start that the host's Curator or ZooKeeper client is too old. */
+final class ClientLibraries {
+  private ClientLibraries() {}
+
+  interface Opening {
+    Storage open() throws StorageException;
+  }
+
+  static Storage explaining(Opening opening) throws StorageException {
+    try {
+      requireElection();
+      return opening.open();
+    } catch (LinkageError e) {
+      throw Library.explain(e, ClientLibraries.class, Library.CURATOR, Library.ZOOKEEPER);
+    }
+  }
+
+  /** Only a winner calls this method, so a standby would seem well until it is needed. */
+  static void requireElection() {
+    try {
+      var unused = LeaderLatch.class.getMethod("getLastPathIsLeader");
+    } catch (NoSuchMethodException e) {
+      throw Library.CURATOR.unfit(e, ClientLibraries.class);
+    }
+  }
+}
