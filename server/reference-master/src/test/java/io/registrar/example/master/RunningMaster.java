@@ -3,8 +3,12 @@ package io.registrar.example.master;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.inject.Guice;
+import com.google.inject.Injector;
+import io.registrar.Principal;
+import io.registrar.admin.internal.state.Leader;
 import io.registrar.example.master.flag.FlagReader;
 import io.registrar.example.master.flag.UsageException;
+import io.registrar.record.RecordType;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
@@ -27,9 +31,11 @@ final class RunningMaster implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Master master;
+  private final Leader leader;
   private final URI address;
 
-  private RunningMaster(Master master, URI address) {
+  private RunningMaster(Master master, Leader leader, URI address) {
+    this.leader = leader;
     this.master = master;
     this.address = address;
   }
@@ -54,12 +60,13 @@ final class RunningMaster implements AutoCloseable {
   /** A master over these storages, with exactly these flags. */
   static RunningMaster startAt(StorageCatalog catalog, String... flags)
       throws CannotStartException, UsageException {
-    Master master =
+    Injector injector =
         Guice.createInjector(
-                new MasterModule(new FlagReader(catalog).read(flags, Map.of()).orElseThrow()))
-            .getInstance(Master.class);
+            new MasterModule(new FlagReader(catalog).read(flags, Map.of()).orElseThrow()));
+    Master master = injector.getInstance(Master.class);
     try {
-      return new RunningMaster(master, master.start(RoleListener.NONE));
+      return new RunningMaster(
+          master, injector.getInstance(Leader.class), master.start(RoleListener.NONE));
     } catch (CannotStartException e) {
       master.close();
       throw e;
@@ -78,6 +85,20 @@ final class RunningMaster implements AutoCloseable {
 
   CompletableFuture<ExitReason> ended() {
     return master.ended();
+  }
+
+  /** Stores a record that no request can make. */
+  <V> void store(RecordType<V> type, V value) {
+    leader
+        .registrar()
+        .orElseThrow()
+        .apply(
+            edit -> {
+              edit.put(type, value);
+              return value;
+            },
+            new Principal("test"))
+        .join();
   }
 
   Response get(String path) {

@@ -33,7 +33,7 @@ final class AgentBody {
         JsonBody.valid(
             () ->
                 new AgentInfo(
-                    fields.text("hostname"),
+                    MachineNames.strip(fields.text("hostname")),
                     fields.integer("port", 1, MAX_PORT),
                     fields.texts("attributes"),
                     fields.amounts("resources"))));

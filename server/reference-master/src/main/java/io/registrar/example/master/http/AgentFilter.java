@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param state the agent's status
  * @param search a substring of the id or host name, ignoring case
  * @param attribute {@code NAME=VALUE}, or just {@code NAME} for any value
- * @param machine the host name, ignoring case
+ * @param machine the host name, ignoring case and white space around it
  */
 record AgentFilter(
     Optional<Status> state,
@@ -70,7 +70,7 @@ record AgentFilter(
         query.find("state").map(Status::read),
         query.find("search").map(text -> text.toLowerCase(Locale.ROOT)),
         query.find("attribute"),
-        query.find("machine"));
+        query.find("machine").map(MachineNames::strip));
   }
 
   /** Whether no condition is set. */
@@ -82,7 +82,9 @@ record AgentFilter(
   public boolean test(Agent agent) {
     return state.filter(status -> !status.predicate.test(agent)).isEmpty()
         && search.filter(part -> !contains(agent, part)).isEmpty()
-        && machine.filter(name -> !agent.hostname().equalsIgnoreCase(name)).isEmpty()
+        && machine
+            .filter(name -> !MachineNames.strip(agent.hostname()).equalsIgnoreCase(name))
+            .isEmpty()
         && attribute.filter(wanted -> !has(agent.attributes(), wanted)).isEmpty();
   }
 

@@ -73,7 +73,9 @@ final class AgentResource implements Resource {
   /** Does not block. */
   CompletableFuture<Outcome<RegisterAgent.Result>> register(
       Registrar registrar, String id, AgentBody body, Principal principal) {
-    RegisterAgent registration = new RegisterAgent(id, body.info(), unknownAgents);
+    Operation<RegisterAgent.Result> registration =
+        DownMachines.unlessDown(
+            body.info().hostname(), new RegisterAgent(id, body.info(), unknownAgents));
     return agentReregistration.register(
         id, body.withPreconditions(registrar.registry(), id, registration), principal);
   }
@@ -105,7 +107,10 @@ final class AgentResource implements Resource {
 
   private Operation<Agent> described(String id, byte[] bytes) {
     AgentBody body = AgentBody.read(bytes);
-    return body.withPreconditions(changes.now(), id, new MarkAgentReachable(id, body.info()));
+    return body.withPreconditions(
+        changes.now(),
+        id,
+        DownMachines.unlessDown(body.info().hostname(), new MarkAgentReachable(id, body.info())));
   }
 
   /** Admits a new agent, even if unknown agents may not register themselves. */

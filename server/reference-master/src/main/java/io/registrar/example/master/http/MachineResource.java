@@ -74,10 +74,9 @@ final class MachineResource implements Resource {
   }
 
   private void down(Context ctx) {
-    StartMaintenance.prepare(changes.now());
     changes.perform(
         ctx,
-        new StartMaintenance(read(ctx)),
+        DownMachines.takeDown(changes.now(), read(ctx)),
         this::settle,
         down -> answer(down.machines().stream().map(Machine::id).toList(), Optional.of(down)));
   }
@@ -114,11 +113,11 @@ final class MachineResource implements Resource {
   private static List<MachineId> withoutAgents(StartMaintenance.Result down) {
     Set<String> hosts =
         down.removed().stream()
-            .map(agent -> MachineId.nameOf(agent.hostname()))
+            .map(agent -> MachineNames.of(agent.hostname()))
             .collect(Collectors.toSet());
     return down.machines().stream()
         .map(Machine::id)
-        .filter(machine -> Collections.disjoint(machine.names(), hosts))
+        .filter(machine -> Collections.disjoint(MachineNames.strip(machine).names(), hosts))
         .toList();
   }
 
@@ -131,10 +130,12 @@ final class MachineResource implements Resource {
     json.writeEndArray();
   }
 
-  private static List<MachineId> read(Context ctx) {
+  private List<MachineId> read(Context ctx) {
     Query.of(ctx, List.of());
+    JsonBody body = MesosBody.listOrObject(RequestBody.read(ctx), "machines", List.of("machines"));
+    Registry now = changes.now();
     List<MachineId> machines =
-        MachineBody.read(JsonBody.parse(RequestBody.read(ctx), List.of("machines")));
+        MachineBody.read(body, "machines").stream().map(id -> MachineNames.find(now, id)).toList();
     if (machines.isEmpty()) {
       throw RequestException.malformed("'machines' must name at least one machine");
     }

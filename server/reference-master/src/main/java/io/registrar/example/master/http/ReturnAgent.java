@@ -5,6 +5,7 @@ import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
 import io.registrar.operation.MarkAgentReachable;
 import io.registrar.record.Agent;
+import io.registrar.record.AgentInfo;
 
 /**
  * Marks an unreachable agent reachable with its stored description, without a re-registration.
@@ -24,6 +25,8 @@ record ReturnAgent(String id) implements Operation<Agent> {
                     new Refusal(
                         Refusal.Cause.UNKNOWN,
                         "the agent '" + id + "' is not in the registry; it must register first"));
-    return new MarkAgentReachable(id, known.info()).perform(edit);
+    String host = MachineNames.strip(known.hostname());
+    AgentInfo info = new AgentInfo(host, known.port(), known.attributes(), known.resources());
+    return DownMachines.unlessDown(host, new MarkAgentReachable(id, info)).perform(edit);
   }
 }

@@ -21,6 +21,7 @@ import io.registrar.record.Unavailability;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Named maintenance schedules: {@code /maintenance/schedule}. */
 final class ScheduleResource implements Resource {
@@ -40,6 +41,7 @@ final class ScheduleResource implements Resource {
   public void install(Routes routes) {
     routes.get("/maintenance/schedule", Permission.READ, this::show);
     routes.put("/maintenance/schedule", Permission.CHANGE, this::put);
+    routes.post("/maintenance/schedule", Permission.CHANGE, this::post);
   }
 
   private void show(Context ctx) throws IOException {
@@ -62,11 +64,20 @@ final class ScheduleResource implements Resource {
     Query.of(ctx, List.of());
     RecordBody body =
         RecordBody.parse(RequestBody.read(ctx), "schedule", List.of("name", "windows"), List.of());
+    replace(ctx, body.version(), read(body.fields()));
+  }
+
+  private void post(Context ctx) {
+    Query.of(ctx, List.of());
+    replace(ctx, new SeenVersion(Optional.empty()), MesosBody.schedule(RequestBody.read(ctx)));
+  }
+
+  private void replace(Context ctx, SeenVersion version, MaintenanceSchedule schedule) {
+    Registry now = changes.now();
     changes.perform(
         ctx,
-        body.version()
-            .unchanged(
-                changes.now(), Machine.TYPE, new UpdateMaintenanceSchedule(read(body.fields()))),
+        version.unchanged(
+            now, Machine.TYPE, new UpdateMaintenanceSchedule(MachineNames.toStore(now, schedule))),
         updated ->
             new ChangeResponse(
                 200,
@@ -90,7 +101,7 @@ final class ScheduleResource implements Resource {
     return JsonBody.valid(
         () ->
             new MaintenanceWindow(
-                MachineBody.read(window),
+                MachineBody.read(window, "machines"),
                 new Unavailability(when.instant("start"), when.findDuration("duration"))));
   }
 }

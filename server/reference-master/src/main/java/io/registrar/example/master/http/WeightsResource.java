@@ -48,7 +48,8 @@ final class WeightsResource implements Resource {
 
   private void put(Context ctx) {
     Query.of(ctx, List.of());
-    JsonBody body = JsonBody.parse(RequestBody.read(ctx), SeenVersion.withMetadata(NAME));
+    JsonBody body =
+        MesosBody.listOrObject(RequestBody.read(ctx), NAME, SeenVersion.withMetadata(NAME));
     changes.perform(
         ctx,
         SeenVersion.in(body).unchanged(changes.now(), Weight.TYPE, new UpdateWeights(read(body))),
