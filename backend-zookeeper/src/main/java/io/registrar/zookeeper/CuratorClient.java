@@ -6,9 +6,9 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.ACLProvider;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.client.ZKClientConfig;
-import org.apache.zookeeper.common.ConfigException;
 import org.apache.zookeeper.common.ZKConfig;
 import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 
 /** Sets up Curator for a connection. */
 final class CuratorClient {
@@ -51,6 +51,8 @@ final class CuratorClient {
     return builder;
   }
 
+  // The overload for a Path only calls the one for a File, and clients before 3.9.5 lack it.
+  @SuppressWarnings("deprecation")
   private static ZKClientConfig clientConfig(ConnectionSettings connection, int maxRequestBytes) {
     ZKClientConfig config = new ZKClientConfig();
     connection
@@ -58,7 +60,7 @@ final class CuratorClient {
         .ifPresent(
             file -> {
               try {
-                config.addConfiguration(file);
+                config.addConfiguration(file.toFile());
               } catch (ConfigException e) {
                 throw new IllegalArgumentException(
                     "ZooKeeper's client settings in " + file + " cannot be read: " + reason(e), e);

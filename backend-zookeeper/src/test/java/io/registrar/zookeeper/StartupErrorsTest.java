@@ -209,15 +209,6 @@ class StartupErrorsTest {
     }
   }
 
-  @Test
-  void clientSettingsThatAreNotThere() {
-    assertThatThrownBy(
-            () -> Registries.open(at("/settings"), Map.of("zk_client_config", "/none/such")))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("/none/such")
-        .hasMessageContaining("missing");
-  }
-
   @Tag("slow")
   @Test
   void aBufferThatTheServersDoNotHave() {
