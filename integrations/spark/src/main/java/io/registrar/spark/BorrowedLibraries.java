@@ -20,11 +20,13 @@ final class BorrowedLibraries {
               + " because it is under the LGPL: copy the jar of org.mariadb.jdbc:mariadb-java-client,"
               + " 3.5.11 or newer, to $SPARK_HOME/jars on every master (see docs/spark.md)");
     }
-    // The newest of ZooKeeper's classes that the backend uses.
-    if (storage.equals("zookeeper") && !has(jars, "org.apache.zookeeper.common.ConfigException")) {
+    // Spark 3.5 has Curator 2, which lacks this class. Spark 4 has Curator 5.7.1 or newer.
+    if (storage.equals("zookeeper")
+        && !has(jars, "org.apache.curator.framework.api.transaction.CuratorOp")) {
       throw new IllegalArgumentException(
-          "spark.registrar.storage zookeeper uses Spark's own ZooKeeper client, which is too old in"
-              + " this Spark: choose replicated_log or jdbc, or a newer Spark (see docs/spark.md)");
+          "spark.registrar.storage zookeeper uses Spark's own Curator, which is too old in"
+              + " this Spark (it needs 5.7.1 or newer): choose replicated_log or jdbc, or Spark 4.0"
+              + " or newer (see docs/spark.md)");
     }
   }
 

@@ -83,6 +83,18 @@ class SparkFailoverTest {
     runFenced(Series.full("jdbc", 3), place -> storage("jdbc", place) + ADMIN + settings);
   }
 
+  /** Spark 4.0 brings older versions of Curator and of ZooKeeper's client than we ship. */
+  @Test
+  @Tag("full")
+  void seriesOnZooKeeperWithTheClientOfSpark40() throws Exception {
+    try (Quorum quorum = Quorum.start(40)) {
+      String settings = option("zk", "zk://" + quorum.addresses() + "/spark");
+      runFenced(
+          new Series("zookeeper", SparkBuild.V4_0, 1, false),
+          place -> storage("zookeeper", place) + settings);
+    }
+  }
+
   /** For comparison. Its servers end a session after 10 seconds; Spark asks for 60. */
   @Test
   @Tag("full")

@@ -148,7 +148,7 @@ class SparkJarTest {
   @ParameterizedTest
   @EnumSource(names = "NEWEST", mode = EnumSource.Mode.EXCLUDE)
   @Tag("full")
-  void olderSparkLeadsOnLevelDbAndRefusesZooKeeper(SparkBuild build) throws IOException {
+  void olderSparkLeadsOnLevelDb(SparkBuild build) throws IOException {
     try (SparkHome home = new SparkHome(directory, build)) {
       String settings = "spark.registrar.storage leveldb\nspark.registrar.options.leveldb_engine ";
       for (String engine : List.of("native", "java")) {
@@ -156,9 +156,18 @@ class SparkJarTest {
         master.await("New state: ALIVE");
         master.kill();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"V3_5_SCALA_2_12", "V3_5_SCALA_2_13"})
+  @Tag("full")
+  void sparkWithAnOldCuratorRefusesZooKeeper(SparkBuild build) throws IOException {
+    try (SparkHome home = new SparkHome(directory, build)) {
       Program refused = home.master("refused", 0, MODE + "spark.registrar.storage zookeeper");
       assertThat(refused.awaitExit()).isEqualTo(1);
-      assertThat(refused.await("the master stops: ")).contains("too old in this Spark");
+      assertThat(refused.await("the master stops: "))
+          .contains("Curator", "too old in this Spark", "Spark 4.0");
     }
   }
 
