@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** An application that starts one part of Registrar, under a loader with other libraries. */
-public record Host(String part, Path work) implements Callable<Object> {
+public record Host(String part, Path work, int zkPort) implements Callable<Object> {
   public record Seat(String id) {}
 
   private static final class Constants {
@@ -20,14 +20,14 @@ public record Host(String part, Path work) implements Callable<Object> {
 
   @Override
   public Object call() throws Exception {
-    // No storage gets as far as to need an answer.
+    // No SQL storage gets as far as to need an answer.
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String at = "//127.0.0.1:" + silent.getLocalPort() + "/shop";
       return switch (part) {
         case "constant" -> Constants.SEAT.kind();
         case "type" -> RecordType.json("seat", Seat.class, Seat::id).kind();
         case "jdbc" -> lead(part, Map.of("jdbc_url", "jdbc:postgresql:" + at));
-        case "zookeeper" -> lead(part, Map.of("zk", "zk:" + at));
+        case "zookeeper" -> lead(part, Map.of("zk", "zk://127.0.0.1:" + zkPort + "/shop"));
         default -> lead("in_memory", Map.of());
       };
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.internal.Library;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -16,6 +17,10 @@ import java.util.concurrent.Callable;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +28,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a host is told whose own, older jars have replaced ours. The POM fetches those jars. */
 class OldLibrariesTest {
+  private static ServerCnxnFactory zooKeeper;
+
   @TempDir Path work;
+
+  @BeforeAll
+  static void startZooKeeper(@TempDir File data) throws Exception {
+    zooKeeper = ServerCnxnFactory.createFactory(new InetSocketAddress("127.0.0.1", 0), 0);
+    zooKeeper.startup(new ZooKeeperServer(data, data, 2000));
+  }
+
+  @AfterAll
+  static void stopZooKeeper() {
+    zooKeeper.shutdown();
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -85,8 +103,8 @@ class OldLibrariesTest {
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(loader);
     try {
-      var host = loader.loadClass(Host.class.getName()).getConstructor(String.class, Path.class);
-      return ((Callable<?>) host.newInstance(part, work)).call();
+      var host = loader.loadClass(Host.class.getName()).getConstructors()[0];
+      return ((Callable<?>) host.newInstance(part, work, zooKeeper.getLocalPort())).call();
     } finally {
       thread.setContextClassLoader(before);
     }

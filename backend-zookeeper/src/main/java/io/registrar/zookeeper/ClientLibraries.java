@@ -15,7 +15,6 @@ final class ClientLibraries {
 
   static Storage explaining(Opening opening) throws StorageException {
     try {
-      requireElection();
       return opening.open();
     } catch (LinkageError e) {
       throw Library.explain(e, ClientLibraries.class, Library.CURATOR, Library.ZOOKEEPER);

@@ -48,6 +48,7 @@ final class LatchElection implements Election, ElectionCheck {
   public Optional<Leadership> campaign(Candidate candidate, Duration timeout)
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
+    ClientLibraries.requireElection();
     LatchLeadership candidacy;
     try (CallGate.Call call = calls.enter()) {
       ensemble.requireLogin();
