@@ -24,7 +24,7 @@ public enum Library {
   PCOLLECTIONS("PCollections 4.0.2", "org.pcollections.", "org.pcollections.PMap"),
   JDBI("Jdbi 3.45.4", "org.jdbi.", "org.jdbi.v3.core.Jdbi"),
   HIKARI("HikariCP 5.1.0", "com.zaxxer.hikari.", "com.zaxxer.hikari.HikariConfig"),
-  POSTGRESQL("the PostgreSQL driver 42.7.4", "org.postgresql.", "org.postgresql.Driver"),
+  POSTGRESQL("the PostgreSQL driver 42.3.8", "org.postgresql.", "org.postgresql.Driver"),
   CURATOR(
       "Curator 5.7.1",
       "org.apache.curator.",
@@ -32,7 +32,7 @@ public enum Library {
       "org.apache.curator.framework.CuratorFramework",
       "org.apache.curator.framework.recipes.leader.LeaderLatch"),
   ZOOKEEPER(
-      "ZooKeeper 3.9.5",
+      "ZooKeeper 3.8.0",
       "org.apache.zookeeper.",
       "org.apache.zookeeper.ZooKeeper",
       "org.apache.zookeeper.data.Stat"),
