@@ -215,6 +215,83 @@ tests:
           - exp_labels: {severity: critical, job: dropped}
             exp_annotations: {summary: "No standby of dropped could take over. Do not stop the leader; 'registrar status' says why."}
 
+  - name: an instance that never leads is no standby, and no sign that one is wanted
+    interval: 1m
+    input_series:
+      # The second worker is dropped.
+      - {series: 'up{job="lost", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="lost", instance="a"}', values: '1x20'}
+      - {series: 'up{job="lost", instance="web"}', values: '1x20'}
+      - {series: 'master_elected{job="lost", instance="web"}', values: '0x20'}
+      - {series: 'master_never_leads{job="lost", instance="web"}', values: '1x20'}
+      - {series: 'up{job="lost", instance="b"}', values: '1x5 stale'}
+      - {series: 'master_elected{job="lost", instance="b"}', values: '0x5 stale'}
+      - {series: 'master_never_leads{job="lost", instance="b"}', values: '0x5 stale'}
+      # The second worker has never answered.
+      - {series: 'up{job="down", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="down", instance="a"}', values: '1x20'}
+      - {series: 'up{job="down", instance="web"}', values: '1x20'}
+      - {series: 'master_elected{job="down", instance="web"}', values: '0x20'}
+      - {series: 'master_never_leads{job="down", instance="web"}', values: '1x20'}
+      - {series: 'up{job="down", instance="b"}', values: '0x20'}
+      # A worker without the gauge stands by.
+      - {series: 'up{job="earlier", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="earlier", instance="a"}', values: '1x20'}
+      - {series: 'up{job="earlier", instance="web"}', values: '1x20'}
+      - {series: 'master_elected{job="earlier", instance="web"}', values: '0x20'}
+      - {series: 'master_never_leads{job="earlier", instance="web"}', values: '1x20'}
+      - {series: 'up{job="earlier", instance="b"}', values: '1x20'}
+      - {series: 'master_elected{job="earlier", instance="b"}', values: '0x20'}
+      # A second worker stands by.
+      - {series: 'up{job="two", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="two", instance="a"}', values: '1x20'}
+      - {series: 'up{job="two", instance="web"}', values: '1x20'}
+      - {series: 'master_elected{job="two", instance="web"}', values: '0x20'}
+      - {series: 'master_never_leads{job="two", instance="web"}', values: '1x20'}
+      - {series: 'up{job="two", instance="b"}', values: '1x20'}
+      - {series: 'master_elected{job="two", instance="b"}', values: '0x20'}
+      - {series: 'master_never_leads{job="two", instance="b"}', values: '0x20'}
+      # One worker is intended, and web instances fail, come late, or go without an answer.
+      - {series: 'up{job="single", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="single", instance="a"}', values: '1x20'}
+      - {series: 'up{job="single", instance="web"}', values: '1x8 0x11'}
+      - {series: 'master_elected{job="single", instance="web"}', values: '0x8 stale'}
+      - {series: 'master_never_leads{job="single", instance="web"}', values: '1x8 stale'}
+      - {series: 'up{job="single", instance="late"}', values: '0x8 1x11'}
+      - {series: 'master_elected{job="single", instance="late"}', values: '_x9 0x11'}
+      - {series: 'master_never_leads{job="single", instance="late"}', values: '_x9 1x11'}
+      - {series: 'up{job="single", instance="gone"}', values: '0x8 stale'}
+      # A web instance gains the gauge.
+      - {series: 'up{job="upgraded", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="upgraded", instance="a"}', values: '1x20'}
+      - {series: 'up{job="upgraded", instance="web"}', values: '1x20'}
+      - {series: 'master_elected{job="upgraded", instance="web"}', values: '0x20'}
+      - {series: 'master_never_leads{job="upgraded", instance="web"}', values: '_x9 1x11'}
+      # A web instance was allowed to lead for a while.
+      - {series: 'up{job="mended", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="mended", instance="a"}', values: '1x20'}
+      - {series: 'up{job="mended", instance="web"}', values: '1x20'}
+      - {series: 'master_elected{job="mended", instance="web"}', values: '0x20'}
+      - {series: 'master_never_leads{job="mended", instance="web"}', values: '0x8 1x11'}
+      # The only worker overlapped with its predecessor.
+      - {series: 'up{job="rolled", instance="a"}', values: '_x7 1x13'}
+      - {series: 'master_elected{job="rolled", instance="a"}', values: '_x7 0 0 1x11'}
+      - {series: 'master_never_leads{job="rolled", instance="a"}', values: '_x7 0x13'}
+      - {series: 'up{job="rolled", instance="web"}', values: '1x20'}
+      - {series: 'master_elected{job="rolled", instance="web"}', values: '0x20'}
+      - {series: 'master_never_leads{job="rolled", instance="web"}', values: '1x20'}
+      - {series: 'up{job="rolled", instance="old"}', values: '1x8 stale'}
+      - {series: 'master_elected{job="rolled", instance="old"}', values: '1x8 stale'}
+      - {series: 'master_never_leads{job="rolled", instance="old"}', values: '0x8 stale'}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: RegistrarNoStandby
+        exp_alerts:
+          - exp_labels: {severity: critical, job: lost}
+            exp_annotations: {summary: "No standby of lost could take over. Do not stop the leader; 'registrar status' says why."}
+          - exp_labels: {severity: critical, job: down}
+            exp_annotations: {summary: "No standby of down could take over. Do not stop the leader; 'registrar status' says why."}
+
   - name: overdue records count by how late they are, or by a failure, whoever leads
     interval: 1m
     input_series:

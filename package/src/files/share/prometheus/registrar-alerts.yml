@@ -26,11 +26,16 @@ groups:
           summary: "The standby {{ $labels.instance }} could not take over. Stop any rollout; 'registrar status' says why."
 
       - alert: RegistrarNoStandby
-        # A standby of a release without master_in_order counts as able. The last term spares a master that is meant
-        # to be alone, and remembers targets that service discovery has dropped.
+        # A standby of a release without these gauges counts as able. The part after "and" spares a leader that is meant
+        # to have no standby. It counts the targets that may lead: first those of now, then those of the last day, which
+        # service discovery may have dropped. The offset leaves out the overlap of a rollout, and the last line a
+        # target that has since said that it never leads.
         expr: (max by (job) (master_elected) == 1
-          unless on (job) (master_elected == 0 unless on (job, instance) master_in_order == 0))
-          and on (job) max_over_time((count by (job) (up))[1d:1m]) > 1
+            unless on (job) (master_elected == 0 unless on (job, instance) (master_in_order == 0 or master_never_leads == 1)))
+          and on (job) (
+            count by (job) (up unless on (job, instance) last_over_time(master_never_leads[1w]) == 1) > 1
+            or (max_over_time((count by (job) (up == 1 and up offset 5m == 1 unless on (job, instance) master_never_leads == 1))[1d:5m]) > 1
+              and count by (job) (present_over_time(up[1d]) unless on (job, instance) last_over_time(master_never_leads[1w]) == 1) > 1))
         for: 5m
         labels: {severity: critical}
         annotations:

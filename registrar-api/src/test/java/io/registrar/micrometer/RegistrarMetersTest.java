@@ -56,9 +56,20 @@ class RegistrarMetersTest {
         new RegistrarMeters(meters).watch(standby);
         await().atMost(limit).until(() -> gauge("master.in_order") == 1);
         assertThat(gauge("master.elected")).isZero();
+        assertThat(gauge("master.never_leads")).isZero();
         memory.cutOff();
         await().atMost(limit).until(() -> gauge("master.in_order") == 0);
       }
+    }
+  }
+
+  @Test
+  void aMasterThatNeverLeadsSaysSoAndIsInOrder() {
+    try (LeaderElector web =
+        LeaderElector.on("memory", work, new SharedMemory()::open).neverLead().start()) {
+      new RegistrarMeters(meters).watch(web);
+      assertThat(gauge("master.never_leads")).isOne();
+      await().atMost(Duration.ofSeconds(60)).until(() -> gauge("master.in_order") == 1);
     }
   }
 

@@ -64,7 +64,7 @@ record MasterReport(URI asked, JsonNode status, String failure, Duration clock, 
 
   /** The {@link #trouble} as a sentence that names this master. */
   Optional<String> complaint() {
-    String what = leads() ? " is not in order: " : " is not ready to take over: ";
+    String what = leads() || neverLeads() ? " is not in order: " : " is not ready to take over: ";
     return trouble().map(why -> "the master at " + address() + what + why);
   }
 

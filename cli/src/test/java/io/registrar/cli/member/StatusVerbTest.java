@@ -69,6 +69,13 @@ class StatusVerbTest {
     assertThat(masters.run(new StatusVerb(), "--expect=2", "--master=" + first)).isZero();
     assertThat(masters.printed())
         .contains("warning: no standby could lead; these are set never to: " + second);
+
+    standby.to(
+        "GET /status",
+        standingBy(first, second, Instant.now())
+            .replace("'inOrder'", "'id':'b','neverLeads':true,'trouble':'cut off','inOrder'"));
+    assertThat(masters.run(new StatusVerb(), "--expect=2", "--master=" + first)).isNotZero();
+    assertThat(masters.printed()).contains(second + " is not in order: cut off");
   }
 
   @Test

@@ -79,6 +79,10 @@ public final class ElectorMeters {
         "master.in_order",
         "1 while this master leads and answers, or could take over.",
         () -> Optional.of(elector.health().isInOrder() ? 1 : 0));
+    gauges.add(
+        "master.never_leads",
+        "1 if this master is set never to lead, even when it is in order.",
+        () -> Optional.of(view.neverLeads() ? 1 : 0));
     String help = "Age of a standby's copy of the records; 0 on the leader.";
     Supplier<Optional<Long>> age =
         () -> elector.lastCopy().map(RegistryCopy::age).map(Duration::toMillis);

@@ -9,6 +9,7 @@ import io.registrar.Registrar;
 import io.registrar.admin.AdminServer;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
+import io.registrar.memory.SharedMemory;
 import io.registrar.record.Codec;
 import io.registrar.record.RecordType;
 import java.nio.file.Files;
@@ -71,7 +72,7 @@ class EmbedderConsoleTest {
           .contains(
               "leader", "job\n61", "Application version\n7.1", "leveldb storage has no member list")
           .doesNotContainIgnoringCase("agent")
-          .doesNotContain("Unavailable", "undefined");
+          .doesNotContain("Unavailable", "undefined", "never leads");
       browser.press("Records");
       assertThat(browser.awaitText("Nothing is set aside"))
           .containsSubsequence("The application's", "job", "Registrar's own", "audit", "master");
@@ -114,6 +115,15 @@ class EmbedderConsoleTest {
           "performance.getEntriesByType('resource').filter(it => it.responseStatus >= 400)";
       assertThat(browser.run(failed + ".map(it => it.name)")).isEmpty();
       assertThat(browser.complaints()).isEmpty();
+
+      try (LeaderElector web =
+          LeaderElector.on("memory", directory.resolve("web"), new SharedMemory()::open)
+              .neverLead()
+              .start()) {
+        browser.open(AdminServer.start(web, Map.of("port", "0")).address() + "/#/members");
+        browser.awaitText("a standby that never leads");
+        browser.awaitText("in order, never leads");
+      }
     }
   }
 

@@ -31,10 +31,10 @@ export function showMaster(master) {
  *
  * @param summary the counts of records, or the RequestError
  */
-export function showNotices(master, summary, {trouble}) {
+export function showNotices(master, summary, {trouble, neverLeads}) {
   patch(byId("notice"), [
     trouble && element("p", {class: "bad"}, `This master is not in order: ${trouble}.`),
-    !master.leads && element("p", {class: "warn"}, "This master is a standby. ", copy(summary), leader(master)),
+    !master.leads && element("p", {class: "warn"}, `This master is a standby${neverLeads ? " that never leads" : ""}. `, copy(summary), leader(master)),
   ].filter(Boolean));
 }
 

@@ -34,9 +34,10 @@ async function leaderRecord() {
 
 /** The console contacts no other master, so it knows only this one and the leader's record. */
 function versions(master, status, leader) {
+  const state = [status.state, status.inOrder ? "in order" : "not in order", status.neverLeads && "never leads"];
   return [
     table("versions", ["Master", "State", "Application", "Registrar"], [
-      ["self", "this master", `${status.state}, ${status.inOrder ? "in order" : "not in order"}`, status.applicationVersion ?? "–", status.release ?? "–"],
+      ["self", "this master", state.filter(Boolean).join(", "), status.applicationVersion ?? "–", status.release ?? "–"],
       leader && ["leader", element("a", {href: linkOn(master.leader)}, master.leader), "leading", leader.version || "–", "–"],
     ].filter(Boolean)),
     element("p", {class: "soft"}, "Each master's console shows its own versions, and ", element("code", null, "registrar status"), " those of all."),
