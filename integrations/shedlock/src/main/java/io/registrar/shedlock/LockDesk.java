@@ -4,6 +4,7 @@ import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.StarterHooks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ final class LockDesk {
   private final LockCountdown countdown;
   private final LockOperations operations;
   private final AtomicBoolean skippedAsStandby = new AtomicBoolean();
+  private final RefusedLocks refused = new RefusedLocks();
   final FirstElection firstElection;
   final RunningLocks runs;
 
@@ -46,6 +48,10 @@ final class LockDesk {
   }
 
   Optional<SimpleLock> lock(LockConfiguration wanted) {
+    if (elector instanceof StarterHooks hooks && hooks.neverLeads()) {
+      refused.note(StoredLock.idOf(wanted.getName()));
+      return Optional.empty();
+    }
     if (!firstElection.admits(StoredLock.idOf(wanted.getName()))) {
       return Optional.empty();
     }

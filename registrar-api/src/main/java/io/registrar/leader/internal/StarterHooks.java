@@ -1,6 +1,8 @@
 package io.registrar.leader.internal;
 
-/** What our Spring Boot starter needs of an elector, beyond its promised methods. */
+/**
+ * What our Spring Boot starter and lock provider need of an elector, beyond its promised methods.
+ */
 public interface StarterHooks {
   /**
    * From now on, the term still commits, grants holds and runs its tasks, but expires no record and
