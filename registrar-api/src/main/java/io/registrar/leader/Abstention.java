@@ -29,6 +29,10 @@ final class Abstention {
           + WARNS_AFTER.toSeconds()
           + " s; start or mend an instance that can lead";
 
+  private static final String NEW_DISK =
+      "; if that instance has a new disk, only a leader can admit it, so restart this one without"
+          + " neverLead() or registrar.never-lead until that one is in order";
+
   private final ElectorState state;
   private final StepDownSignal stepDownSignal;
   private final DeduplicatedWarning outage = new DeduplicatedWarning(LOG);
@@ -44,7 +48,13 @@ final class Abstention {
   Optional<String> warning() {
     return vacant
         .filter(Deadline::hasPassed)
-        .map(any -> "this master never leads, and " + NO_LEADER);
+        .map(any -> "this master never leads, and " + explanation());
+  }
+
+  private String explanation() {
+    return state.storage().flatMap(OpenStorage::members).isPresent()
+        ? NO_LEADER + NEW_DISK
+        : NO_LEADER;
   }
 
   /**
@@ -60,7 +70,7 @@ final class Abstention {
     } else if (vacant.isEmpty() && state.neverLeads()) {
       vacant = Optional.of(Deadline.after(WARNS_AFTER));
     }
-    warning().ifPresent(any -> vacancy.warn("this master never leads", NO_LEADER));
+    warning().ifPresent(any -> vacancy.warn("this master never leads", explanation()));
     stepDownSignal.pause(ASKS_EVERY.toMillis());
   }
 

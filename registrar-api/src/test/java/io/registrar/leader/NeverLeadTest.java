@@ -8,9 +8,14 @@ import io.registrar.Principal;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.ClosedException;
+import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.Storage;
 import io.registrar.spi.UnavailableException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +51,11 @@ class NeverLeadTest {
   @Test
   @Tag("slow")
   void itWarnsWhileNobodyLeadsAndDoesNotLeadForARepair() {
-    try (var web = web()) {
+    try (var web = web();
+        var member =
+            LeaderElector.on("memory", work.resolve("member"), () -> withMembers(memory.open()))
+                .neverLead()
+                .start()) {
       assertThat(web.warnings()).isEmpty();
       assertThatThrownBy(
               () ->
@@ -55,6 +64,10 @@ class NeverLeadTest {
                       .run(edit -> true, Principal.MASTER, Duration.ofSeconds(3)))
           .isInstanceOf(UnavailableException.class);
       await().atMost(SOON).until(() -> web.warnings().toString().contains("no leader"));
+      assertThat(web.warnings().toString()).doesNotContain("disk");
+      await().atMost(SOON).until(() -> member.warnings().toString().contains("no leader"));
+      assertThat(member.warnings().toString())
+          .contains("new disk", "without neverLead() or registrar.never-lead");
       assertThat(web.health().isInOrder()).isTrue();
       try (var worker = worker()) {
         await()
@@ -70,6 +83,22 @@ class NeverLeadTest {
       assertThat(web.ended()).succeedsWithin(SOON);
       assertThat(web.health().explanation()).contains("no election", "neverLead");
     }
+  }
+
+  private static Storage withMembers(Storage plain) {
+    return (Storage)
+        Proxy.newProxyInstance(
+            Storage.class.getClassLoader(),
+            new Class<?>[] {Storage.class, MembershipAdmin.class},
+            (proxy, method, arguments) -> {
+              try {
+                return method.getName().equals("members")
+                    ? List.of()
+                    : method.invoke(plain, arguments);
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            });
   }
 
   private LeaderElector web() {
