@@ -37,7 +37,8 @@ class StatusVerbTest {
                 + " +leading +2026-12-01T10:00:00Z +1.2 +7.0 +50 % +[+-]0.\\ds +8[78] d")
         .containsPattern("(?m)^" + second + " +standby ")
         .containsPattern("(?m)^2 +voter +h2:2 +9 +0 +0.1s ago +healthy +" + second)
-        .contains("replicated_log, version 8, epoch 2, 7 records", "last backup: 2026-")
+        .contains("replicated_log, version 8, epoch 2, 7 records")
+        .containsPattern("last backup: \\d{4}-\\S+Z, version 8")
         .doesNotContain("problem: ", "note: ");
     assertThat(masters.asked).as("each once").hasSize(2);
   }
