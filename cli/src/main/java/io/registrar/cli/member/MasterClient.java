@@ -176,14 +176,15 @@ public final class MasterClient {
     Call call = new Call("GET", path, BodyPublishers.noBody(), timeLimit, headers);
     try {
       HttpResponse<InputStream> response =
-          follow(call, BodyHandlers.ofInputStream(), InputStream::close);
+          follow(call, info -> new DrainedBody(), InputStream::close);
       if (response.statusCode() != 200) {
         try (InputStream body = response.body()) {
           String errorBody = new String(body.readAllBytes(), StandardCharsets.UTF_8);
           throw refusal(response, errorBody);
         }
       }
-      return new IdleTimeoutStream(response.body(), timeLimit);
+      return new ErrorTailStream(
+          new IdleTimeoutStream(response.body(), timeLimit), MasterUrls.asked(response).toString());
     } catch (IOException e) {
       throw new CannotRunException(
           "the master at "
@@ -336,10 +337,13 @@ public final class MasterClient {
   /** Always names the URL: a proxy's errors can look like a master's. */
   private CannotRunException refusal(HttpResponse<?> response, String body) {
     String answer = MasterUrls.asked(response) + " answers " + response.statusCode();
-    JsonNode error = parse(body).path("error");
+    // Masters up to 1.4.0 may send the first bytes of a snapshot before the error.
+    Optional<String> error =
+        Optional.ofNullable(parse(body).path("error").textValue())
+            .or(() -> ErrorTailStream.reason(body));
     return new CannotRunException(
-        error.isTextual()
-            ? error.asText() + " (" + answer + ")" + hint(response)
+        error.isPresent()
+            ? error.get() + " (" + answer + ")" + hint(response)
             : "the server at " + answer + ", and is not a master",
         null);
   }
@@ -353,7 +357,7 @@ public final class MasterClient {
     return read;
   }
 
-  private static JsonNode parse(String text) {
+  static JsonNode parse(String text) {
     try {
       return JSON.readTree(text);
     } catch (JsonProcessingException e) {

@@ -58,6 +58,11 @@ public final class ErrorMapper {
     }
   }
 
+  /** What the caller may know of a failure that comes after the status was sent. */
+  public static String reason(Throwable problem, Context ctx) {
+    return PrivateKinds.of(ctx).message(ctx, explain(problem, ctx.method() + " " + ctx.path()));
+  }
+
   /**
    * The status, headers and message for a failure.
    *

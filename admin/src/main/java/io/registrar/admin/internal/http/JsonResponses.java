@@ -56,8 +56,7 @@ public final class JsonResponses {
 
   /** Streams one JSON object of any length. */
   public static void stream(Context ctx, Content fields) throws IOException {
-    ctx.status(200).contentType(JSON_TYPE);
-    write(ReadSource.age(ctx), ctx.outputStream(), fields);
+    StreamedBody.send(ctx, JSON_TYPE, out -> write(ReadSource.age(ctx), out, fields));
   }
 
   /** Sends an error, whose message says what was wrong and what to do. */
@@ -110,6 +109,8 @@ public final class JsonResponses {
       throws IOException {
 
     try (JsonGenerator json = JSON.createGenerator(out)) {
+      // Closing the open brackets after a failure would make a part look like the whole.
+      json.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
       json.writeStartObject();
       if (age.isPresent()) {
         json.writeNumberField("ageMillis", age.get().toMillis());

@@ -7,6 +7,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Streams progress as one JSON object per line ({@code application/x-ndjson}). Each but the last is
@@ -15,17 +17,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class ProgressLines implements AutoCloseable {
   private static final JsonFactory JSON = new JsonFactory();
+  private static final Logger LOG = LoggerFactory.getLogger(ProgressLines.class);
 
+  private final Context ctx;
   private final OutputStream out;
   private final AtomicBoolean clientGone = new AtomicBoolean();
 
-  private ProgressLines(OutputStream out) {
-    this.out = out;
+  private ProgressLines(Context ctx) {
+    this.ctx = ctx;
+    this.out = ctx.outputStream();
   }
 
   public static ProgressLines answer(Context ctx) {
     ctx.status(200).contentType("application/x-ndjson");
-    return new ProgressLines(ctx.outputStream());
+    return new ProgressLines(ctx);
   }
 
   public void waitingFor(String message) {
@@ -36,7 +41,13 @@ public final class ProgressLines implements AutoCloseable {
     line(json -> json.writeBooleanField("done", true));
   }
 
+  /** Reports a failure that the route did not expect, and which may have come after the change. */
+  public void failed(RuntimeException problem) {
+    failed(ErrorMapper.reason(problem, ctx));
+  }
+
   public void failed(String message) {
+    LOG.warn("{} {} has failed: {}", ctx.method(), ctx.path(), message);
     line(json -> json.writeStringField("error", message));
   }
 

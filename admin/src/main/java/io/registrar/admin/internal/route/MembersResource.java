@@ -150,6 +150,8 @@ record MembersResource(StorageInfo storageInfo, Leader leader, OptionSpelling sp
         lines.done();
       } catch (StorageException e) {
         lines.failed(String.valueOf(e.getMessage()));
+      } catch (RuntimeException e) {
+        lines.failed(e);
       }
     }
   }

@@ -91,6 +91,8 @@ final class MigrateResource implements Resource {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         lines.failed("this master is stopping; retry the move once there is a new leader");
+      } catch (RuntimeException e) {
+        lines.failed(e);
       } finally {
         moving.unlock();
       }

@@ -9,6 +9,7 @@ import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
+import io.registrar.admin.internal.http.StreamedBody;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.snapshot.SavePacer;
@@ -18,6 +19,7 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,19 +40,21 @@ record SnapshotResource(Leader leader, StorageInfo storageInfo) implements Resou
     routes.get("/snapshot", Permission.READ, this::send);
   }
 
-  private void send(Context ctx) {
+  private void send(Context ctx) throws IOException {
     Selection only = Query.of(ctx, List.of("kind", "id")).selection();
+    StreamedBody.send(ctx, "application/gzip", out -> write(ctx, only, out));
+  }
+
+  private void write(Context ctx, Selection only, OutputStream out) throws IOException {
     try (Snapshot snapshot = snapshot()) {
-      ctx.status(200).contentType("application/gzip");
       if (only.equals(Selection.ALL)) {
-        SnapshotFile.write(snapshot, ctx.outputStream(), pacing(ctx));
+        SnapshotFile.write(snapshot, out, pacing(ctx));
       } else {
-        SnapshotFile.write(snapshot, only, ctx.outputStream(), Progress.NONE);
+        SnapshotFile.write(snapshot, only, out, Progress.NONE);
       }
     } catch (StorageException e) {
+      LOG.warn("cannot send a snapshot: {}", e.getMessage());
       throw new RequestException(503, "cannot take a snapshot now: " + e.getMessage());
-    } catch (IOException e) {
-      LOG.debug("client disconnected during a snapshot", e); // clients detect the truncation
     }
   }
 

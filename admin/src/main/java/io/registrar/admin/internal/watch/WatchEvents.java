@@ -40,6 +40,12 @@ record WatchEvents(OutputStream out) {
     out.flush();
   }
 
+  /** Says why the stream ends. It is a comment, so clients reconnect as after any other end. */
+  void failed(String reason) throws IOException {
+    out.write((": " + reason.replaceAll("[\\r\\n]+", " ") + "\n").getBytes(StandardCharsets.UTF_8));
+    out.flush();
+  }
+
   private void write(String event, String data) throws IOException {
     out.write(("event: " + event + "\ndata: " + data + "\n\n").getBytes(StandardCharsets.UTF_8));
   }

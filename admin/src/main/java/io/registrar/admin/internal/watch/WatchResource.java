@@ -4,6 +4,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.http.AccessFilter;
+import io.registrar.admin.internal.http.ErrorMapper;
 import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.RequestException;
@@ -65,8 +66,10 @@ public record WatchResource(WatchFeed feed, ReadSource readSource, AccessFilter 
         () -> {
           try {
             stream.run(seen, current, authorize);
-          } catch (IOException | InterruptedException | RequestException e) {
-            LOG.debug("a stream has lost its client, or the client its access", e);
+          } catch (IOException | InterruptedException e) {
+            LOG.debug("a stream has lost its client", e);
+          } catch (RuntimeException e) {
+            sendReason(events, ErrorMapper.reason(e, ctx));
           } finally {
             feed.leave(disconnect);
             ended.complete(null);
@@ -78,6 +81,15 @@ public record WatchResource(WatchFeed feed, ReadSource readSource, AccessFilter 
           Daemons.start("http-watch", send);
           return ended;
         });
+  }
+
+  private static void sendReason(WatchEvents events, String reason) {
+    LOG.info("a stream of /watch ends: {}", reason);
+    try {
+      events.failed(reason);
+    } catch (IOException e) {
+      LOG.debug("a stream has lost its client", e);
+    }
   }
 
   private static Optional<WatchPosition> parse(String position) {
