@@ -53,6 +53,7 @@ class NamedWitnessTest {
     FileDamage.deleteTree(work.resolve("registry.leveldb/blue.db"));
 
     String said = onBlue("snapshot", "restore", file, "--replace");
+    assertThat(said).contains("unless they saw a later version", "former leader first and alone");
     RecoveryException refusal =
         catchThrowableOfType(RecoveryException.class, () -> lead(BLUE, witness));
     String loss = refusal.loss().orElseThrow().toString();

@@ -63,13 +63,15 @@ class SalvageCommandTest {
         .as("the storage is unchanged")
         .isEqualTo(report);
     Files.move(work.resolve("registry.leveldb"), work.resolve("damaged"));
-    terminal.succeed(
-        "snapshot",
-        "restore",
-        file,
-        report.replaceAll("(?s).*(--accept_loss=\\S+).*", "$1"),
-        LEVELDB,
-        there);
+    String restored =
+        terminal.succeed(
+            "snapshot",
+            "restore",
+            file,
+            report.replaceAll("(?s).*(--accept_loss=\\S+).*", "$1"),
+            LEVELDB,
+            there);
+    assertThat(restored).contains("even if they saw a later version").doesNotContain("unless");
     Registry after = LevelDbMaster.admits(work, "a2");
     assertThat(after.all(Agent.TYPE).map(Agent::id)).containsExactly("a1", "a2");
     assertThat(after.records().bytes(key).map(it -> new String(it, UTF_8)))

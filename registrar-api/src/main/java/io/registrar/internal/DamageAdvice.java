@@ -3,8 +3,8 @@ package io.registrar.internal;
 /** The ways out of a damaged registry. They come before the finding, since a stop may close one. */
 public final class DamageAdvice {
   private static final String FROM_THE_LEADER =
-      "the registry is damaged. If a master still leads, stop no master: stop the writers, and run"
-          + " 'registrar snapshot save FILE --master=LEADER_URL'. Otherwise ";
+      "the registry is damaged. If a master still leads, stop no master: mend the records through it,"
+          + " or rescue them with 'registrar snapshot save FILE --master=LEADER_URL'. Otherwise ";
   private static final String SALVAGE =
       "run 'registrar snapshot save FILE --salvage' with the storage's flags";
   private static final String FOUND =

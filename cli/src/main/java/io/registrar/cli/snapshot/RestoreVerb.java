@@ -62,7 +62,8 @@ final class RestoreVerb implements Callable<Integer> {
       paramLabel = "LOSS",
       converter = AcceptLossVerb.LossName.class,
       description =
-          "As --replace, followed by 'registrar accept-loss LOSS'. Needed for a snapshot of a"
+          "As --replace, followed by 'registrar accept-loss LOSS': masters accept the restored"
+              + " registry even if they have seen a later version. Needed for a snapshot of a"
               + " registry that has moved.")
   private @Nullable RegistryLoss loss;
 
@@ -130,6 +131,19 @@ final class RestoreVerb implements Callable<Integer> {
     }
   }
 
+  private String whatMastersDo() {
+    if (loss != null) {
+      return "masters of registry "
+          + loss.registry()
+          + " will accept it even if they saw a later version:"
+          + " --accept_loss gives up every write that the file lacks";
+    }
+    return replace
+        ? "masters of the original registry will accept it, unless they saw a later version;"
+            + " one with an empty work directory cannot tell, so start the former leader first and alone"
+        : "masters of the original registry will refuse it";
+  }
+
   private void printResult(Imported imported, Optional<RecoveryException> refusal)
       throws CannotRunException {
     PrintWriter out = spec.commandLine().getOut();
@@ -140,10 +154,7 @@ final class RestoreVerb implements Callable<Integer> {
             imported.head().records(),
             imported.head().registry(),
             imported.version()));
-    out.println(
-        replaces()
-            ? "masters of the original registry will accept it, unless they saw a later version"
-            : "masters of the original registry will refuse it");
+    out.println(whatMastersDo());
     refusal.ifPresent(
         e -> out.println("the master of this --work_dir refuses it: " + e.getMessage()));
     out.println("start a master with " + place.flags());

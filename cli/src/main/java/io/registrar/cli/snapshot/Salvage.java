@@ -48,9 +48,11 @@ record Salvage(Header stored, RegistryHeader header, Registry found) {
         "warning: changed and added records are kept as they are, a lost receipt lets its request run"
             + " twice, and a lost lock is free");
     out.println(
-        "if a master still leads, do not stop it: it has the original records, so save with --master=LEADER_URL instead");
+        "if a master still leads, do not stop it: it has the original records, so mend or save them with"
+            + " --master=LEADER_URL instead; see \"Records changed by hand\" in the runbook");
     out.println(
-        "otherwise stop all masters, and restore into a new schema, database or path, under the same registry name:");
+        "otherwise stop all masters, repeat this command if one was running, and restore into"
+            + " a new schema, database or path, under the same registry name:");
     out.println(
         "  registrar snapshot restore "
             + quoted(file)
