@@ -8,14 +8,11 @@ import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
 import io.registrar.fixture.zookeeper.Quorum;
-import io.registrar.release.BuiltRelease;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MoveToLogOfThreeTest {
-  private static final Pattern SCRIPT = Pattern.compile("(?ms)^( *)```sh[^\\n]*\\n(.*?)^ *```");
   private static final Duration SOON = Duration.ofMinutes(3);
   private static final Duration ENDS_WITHIN = Duration.ofMinutes(10);
   private static final List<Integer> MACHINES = List.of(1, 2, 3);
@@ -42,7 +38,7 @@ class MoveToLogOfThreeTest {
 
   @Test
   void fromZooKeeperByTheRunbook() throws Exception {
-    List<String> steps = scripts("runbook.md", "Move to a log of three");
+    List<String> steps = ManualSection.of("runbook.md", "Move to a log of three").scripts();
     assertThat(steps).hasSize(4);
     try (Quorum zooKeeper = Quorum.start(40)) {
       install("zk://" + zooKeeper.addresses() + "/registrar");
@@ -89,20 +85,10 @@ class MoveToLogOfThreeTest {
               "zk=" + zooKeeper,
               "zk_session_timeout=20secs"));
     }
-    run(1, scripts("security.md", "Certificates").get(0));
+    run(1, ManualSection.of("security.md", "Certificates").scripts().get(0));
     for (int machine : MACHINES) {
       run(machine, "cp member-" + machine + ".* log-authority.pem /etc/registrar");
     }
-  }
-
-  private static List<String> scripts(String page, String heading) throws IOException {
-    String text = Files.readString(BuiltRelease.today().checkout().resolve("docs").resolve(page));
-    String section = text.split("(?m)^## " + heading + "\n", 2)[1].split("(?m)^## ", 2)[0];
-    return SCRIPT
-        .matcher(section)
-        .results()
-        .map(found -> found.group(2).replaceAll("(?m)^" + found.group(1), ""))
-        .toList();
   }
 
   /** Runs a script in a machine's shell, and returns what it has printed. */
