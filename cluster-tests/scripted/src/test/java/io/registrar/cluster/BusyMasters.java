@@ -1,6 +1,5 @@
 package io.registrar.cluster;
 
-
 import io.registrar.example.fleet.ChildMaster;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
