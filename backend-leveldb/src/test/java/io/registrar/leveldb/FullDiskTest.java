@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import io.registrar.tck.fault.ChildJvm;
 import java.io.IOException;
@@ -155,7 +156,7 @@ class FullDiskTest {
         out.write(block);
       }
     } catch (IOException e) {
-      assertThat(e).hasMessageContaining("No space left");
+      assertThat(e).hasMessageContaining(noSpaceLeft());
     }
   }
 
@@ -198,5 +199,10 @@ class FullDiskTest {
     } catch (IOException e) {
       return -1; // No such program here.
     }
+  }
+
+  /** In the system's language. */
+  private static String noSpaceLeft() {
+    return catchIOException(() -> Files.write(Path.of("/dev/full"), new byte[1])).getMessage();
   }
 }

@@ -79,7 +79,7 @@ public final class NamedFiles {
     try {
       sync.of(directory); // test before renaming: Java has no errno to signal "unsupported"
     } catch (IOException e) {
-      if ("Input/output error".equals(e.getMessage())) {
+      if (DeviceError.is(e)) {
         throw e;
       }
       syncs = false;

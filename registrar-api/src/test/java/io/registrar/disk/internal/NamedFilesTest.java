@@ -2,12 +2,15 @@ package io.registrar.disk.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import java.io.IOException;
 import java.io.SyncFailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class NamedFilesTest {
@@ -24,6 +27,16 @@ class NamedFilesTest {
   void aBrokenDiskKeepsTheOldFile() {
     assertThatThrownBy(() -> replace(0, "Input/output error"))
         .isExactlyInstanceOf(IOException.class);
+    assertThat(directory.resolve("file")).hasContent("old");
+  }
+
+  /** Differs from the test above only under a locale such as {@code LC_ALL=de_DE.UTF-8}. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aBrokenDiskIsRecognizedInTheSystemsLanguage() {
+    String words =
+        catchIOException(() -> Files.readAllBytes(Path.of("/proc/self/mem"))).getMessage();
+    assertThatThrownBy(() -> replace(0, words)).hasMessage(words);
     assertThat(directory.resolve("file")).hasContent("old");
   }
 

@@ -2,6 +2,7 @@ package io.registrar.tck.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ class SmallDiskTest {
       assertThat(disk.freeBytes()).isZero();
       assertThatThrownBy(() -> Files.write(directory.resolve("more"), new byte[8192]))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("No space left");
+          .hasMessageContaining(noSpaceLeft());
       disk.makeRoom();
       Files.write(directory.resolve("more"), new byte[8192]);
       assertThat(file).hasBinaryContent(new byte[1000]);
@@ -55,5 +56,10 @@ class SmallDiskTest {
     assertThatThrownBy(() -> SmallDisk.mount(directory.resolve("absent"), 1 << 20))
         .isInstanceOf(FaultNotAvailable.class)
         .hasMessageContaining("cannot mount a small disk");
+  }
+
+  /** In the system's language. */
+  private static String noSpaceLeft() {
+    return catchIOException(() -> Files.write(Path.of("/dev/full"), new byte[1])).getMessage();
   }
 }

@@ -1,11 +1,13 @@
 package io.registrar.log.internal.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.SmallDisk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +58,7 @@ class FullDiskTest {
         said = writer.await("full after ");
         assertThat(writer.awaitExit()).isZero();
       }
-      assertThat(said).contains("No space left on device");
+      assertThat(said).contains(noSpaceLeft());
       long synced = Long.parseLong(said.substring(11, said.indexOf(':')));
       assertThat(synced).isGreaterThan(10);
       try (SegmentedStore store = open(home)) {
@@ -72,7 +74,7 @@ class FullDiskTest {
       Path home = mountPoint.resolve("log");
       disk.fillUntilFree(512 << 10);
       try (ChildJvm writer = ChildJvm.start(Writer.class, Duration.ofMinutes(3), home.toString())) {
-        assertThat(writer.await("full after ")).contains("No space left on device");
+        assertThat(writer.await("full after ")).contains(noSpaceLeft());
       }
       disk.makeRoom();
       try (SegmentedStore store = open(home)) {
@@ -86,5 +88,10 @@ class FullDiskTest {
                     .toArray(new io.registrar.log.internal.consensus.model.DurableRecord[0]));
       }
     }
+  }
+
+  /** In the system's language. */
+  private static String noSpaceLeft() {
+    return catchIOException(() -> Files.write(Path.of("/dev/full"), new byte[1])).getMessage();
   }
 }

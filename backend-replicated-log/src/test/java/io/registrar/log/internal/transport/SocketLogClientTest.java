@@ -14,6 +14,7 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -194,7 +195,7 @@ class SocketLogClientTest {
       assertThatThrownBy(() -> answer.next(LONG))
           .isInstanceOf(IOException.class)
           .isNotInstanceOf(SocketTimeoutException.class)
-          .hasMessageContaining("Connection refused");
+          .hasRootCauseInstanceOf(ConnectException.class);
     }
   }
 }
