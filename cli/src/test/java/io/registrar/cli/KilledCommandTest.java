@@ -29,12 +29,18 @@ class KilledCommandTest {
   private static final String LEVELDB = "--registry=leveldb";
   private static final int FEW = 2_000;
   private static final int MANY = 20_000;
-  private static final long FIRST_MILLIS = 300;
+  private static final int KILLED = 128 + 9;
   private static final Duration LIFE = Duration.ofMinutes(2);
 
   private final Terminal terminal = new Terminal();
   @TempDir private Path directory;
   private Path old;
+
+  /** The estimate of how long a command writes. */
+  private long millis = 300;
+
+  /** The kills that have met a running command. */
+  private int kills;
 
   @BeforeEach
   void anOldMaster() throws Exception {
@@ -70,11 +76,10 @@ class KilledCommandTest {
     String file = directory.resolve("file").toString();
     terminal.succeed("snapshot", "save", file, LEVELDB, "--work_dir=" + old);
     Random random = new Random(seed);
-    long millis = FIRST_MILLIS;
-    for (int i = 0; i < times; i++) {
+    for (int i = 0; kills < times; i++) {
       Path target = directory.resolve("target");
       String[] command = {"snapshot", "restore", file, LEVELDB, "--work_dir=" + target};
-      millis = killWhileItFills(target, random, millis, command);
+      killWhileItFills(target, random, command);
       Optional<RegistryHead> found = head(target);
       if (isActive(found)) {
         assertThat(found.orElseThrow().digest()).as("seed %d, %d", seed, i).isEqualTo(digest);
@@ -90,15 +95,14 @@ class KilledCommandTest {
     LevelDbMaster.admitsMany(old, agents);
     Random random = new Random(seed);
     int left = 0;
-    long millis = FIRST_MILLIS;
-    for (int i = 0; i < times; i++) {
+    for (int i = 0; kills < times; i++) {
       Path from = directory.resolve("from");
       Path target = directory.resolve("target");
       FileDamage.copyTree(old, from);
       Path flags =
           Files.writeString(directory.resolve("flags"), "registry=leveldb\nwork_dir=" + from);
       String[] command = {"migrate", "--from=" + flags, LEVELDB, "--work_dir=" + target};
-      millis = killWhileItFills(target, random, millis, command);
+      killWhileItFills(target, random, command);
       assertThat(isActive(head(from)) && isActive(head(target)))
           .as("both are active: seed %d, %d", seed, i)
           .isFalse();
@@ -111,25 +115,24 @@ class KilledCommandTest {
       FileDamage.deleteTree(from);
       FileDamage.deleteTree(target);
     }
-    System.out.println(left + " of " + times + " had left when they were killed");
+    System.out.println(left + " had left when they ended or were killed");
   }
 
   /**
-   * Kills a command at a random moment after it has begun to write.
-   *
-   * @param millis how long it may take, as far as is known
-   * @return that, better known now: longer if it was killed, shorter if it had ended
+   * Kills a command at a random moment after it has begun to write, unless it has ended by then.
    */
-  private static long killWhileItFills(Path target, Random random, long millis, String... command)
-      throws Exception {
+  private void killWhileItFills(Path target, Random random, String... command) throws Exception {
     try (ChildJvm child = ChildJvm.start(Main.class, LIFE, command)) {
       while (!Files.exists(target.resolve("registry.leveldb")) && child.isAlive()) {
         LockSupport.parkNanos(1_000_000);
       }
       LockSupport.parkNanos((long) (random.nextDouble() * millis * 1_000_000));
-      boolean hadEnded = !child.isAlive();
       child.kill();
-      return hadEnded ? millis * 3 / 4 : millis * 5 / 4;
+      int status = child.awaitExit();
+      assertThat(status).as(child.errorText()).isIn(0, KILLED);
+      kills += status == KILLED ? 1 : 0;
+      millis = status == KILLED ? millis * 5 / 4 : millis * 3 / 4;
+      assertThat(millis).as("the command always ends before it can be killed").isPositive();
     }
   }
 

@@ -41,6 +41,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("full")
 class RollingUpgradeTest {
+  private static final int LOST_LEAD = 4;
+  private static final int UNKNOWN_OUTCOME = 5;
   private static final int MASTERS = 3;
   private static final int CHANGES = 7;
 
@@ -151,6 +153,7 @@ class RollingUpgradeTest {
           .await("the listener has every agent", () -> mirror.agents().equals(agentsNow()));
       assertThat(mirror.agents()).isNotEmpty();
       assertThat(listener).isNotDone();
+      awaitLeader(); // finds a crash since the last change
     } finally {
       listening.set(false);
       agents.shutdownNow();
@@ -201,7 +204,12 @@ class RollingUpgradeTest {
     masters.await(
         "a master leads",
         () -> {
-          masters.restartEnded(); // on a busy machine a master may lose its lease, and then ends
+          for (Program ended : masters.restartEnded()) {
+            // Only these can come of a busy machine.
+            assertThat(ended.awaitExit())
+                .as("the status of %s", ended)
+                .isIn(LOST_LEAD, UNKNOWN_OUTCOME);
+          }
           return leader() != 0;
         });
   }

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -71,12 +72,11 @@ class PurityTest {
 
   @Test
   void copiesArraysWithSystemAndCallsNothingElseOfIt() {
-    noClasses().should().callMethod(System.class, "nanoTime").check(CORE);
-    noClasses().should().callMethod(System.class, "currentTimeMillis").check(CORE);
-    noClasses().should().callMethod(System.class, "identityHashCode", Object.class).check(CORE);
+    assertThat(CORE.stream().flatMap(type -> type.getAccessesFromSelf().stream()))
+        .filteredOn(access -> access.getTargetOwner().isEquivalentTo(System.class))
+        .filteredOn(access -> !access.getName().equals("arraycopy"))
+        .isEmpty();
     noClasses().should().callMethod(Math.class, "random").check(CORE);
-    noClasses().should().accessField(System.class, "out").check(CORE);
-    noClasses().should().accessField(System.class, "err").check(CORE);
   }
 
   @Test
@@ -98,9 +98,7 @@ class PurityTest {
     try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/registrar/log"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         List<String> lines = Files.readAllLines(file);
-        org.assertj.core.api.Assertions.assertThat(lines)
-            .as("lines of %s", file.getFileName())
-            .hasSizeLessThanOrEqualTo(400);
+        assertThat(lines).as("lines of %s", file.getFileName()).hasSizeLessThanOrEqualTo(400);
       }
     }
   }
