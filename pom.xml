@@ -112,6 +112,9 @@
          Those that take minutes, or measure, are tagged "full". -Pfull runs both. -->
     <test.excluded>slow | full</test.excluded>
 
+    <!-- After this time, a test without a limit of its own is interrupted, and the stacks of all threads are printed. -->
+    <test.timeout>15m</test.timeout>
+
     <!-- Whether the tests' output goes to target/surefire-reports, and not to the console. -->
     <test.quiet>true</test.quiet>
 
@@ -652,6 +655,9 @@
             <maven.home>${maven.home}</maven.home>
             <registrar.tck.historyCalls>${test.historyCalls}</registrar.tck.historyCalls>
             <registrar.tck.networkSeconds>${test.networkSeconds}</registrar.tck.networkSeconds>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+            <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
             <junit.jupiter.execution.parallel.enabled>${test.rulesBesideEachOther}</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
             <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.rulesAtATime}</junit.jupiter.execution.parallel.config.fixed.parallelism>
@@ -920,6 +926,7 @@
       <id>full</id>
       <properties>
         <test.excluded>none</test.excluded>
+        <test.timeout>1d</test.timeout>
         <test.quiet>false</test.quiet>
         <test.jvms.unlessMeasuring>1</test.jvms.unlessMeasuring>
         <test.rulesBesideEachOther>false</test.rulesBesideEachOther>
