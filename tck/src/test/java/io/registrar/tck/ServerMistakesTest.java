@@ -63,6 +63,7 @@ class ServerMistakesTest {
     "FEED_LOADS_ITS_SCRIPT_ONCE, " + RESTARTS + ", 9.1, killed and started again",
     "ELECTION_LOADS_ITS_SCRIPT_ONCE, " + RESTARTS + ", 8.2|7.3, killed and started again",
     "REPLACES_IN_TWO_STEPS, " + ELECTIONS + ", 8.1, lead at once|the leader is told",
+    "RENEWS_FROM_THE_REPLY, " + ELECTIONS + ", 8.1, lead at once",
     "WRITES_WITHOUT_A_TIMEOUT, " + OUTAGES + ", 5.4, the rest of the request is not read",
     "CLOSE_DELETES_LARGE_PARTS, " + CLOSES + ", 6.2, 'its last commit, of .* still on its way'"
   })

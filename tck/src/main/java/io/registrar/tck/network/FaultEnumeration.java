@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -75,7 +76,9 @@ public final class FaultEnumeration {
       counts.expect(product);
       Optional<Deadline> end = time.map(Deadline::after);
       TrialPlan plan = new TrialPlan(product, new Random(seed));
-      reachMinimum(plan);
+      reachMinimumBeside(
+          calls.contains(SpiCall.RENEWAL) && restartable.isEmpty() ? LateLeaseTrial.ALL : List.of(),
+          plan);
       int least = plan.doneCount();
       BooleanSupplier lasts = () -> !end.map(Deadline::hasPassed).orElse(false);
       if (lasts.getAsBoolean()) {
@@ -117,6 +120,20 @@ public final class FaultEnumeration {
         .flatMap(List::stream)
         .filter(it -> engine.allows(it) && it.restartsTheEngine() == restarts)
         .toList();
+  }
+
+  /** Those trials only wait for a lease, so they take no lane. */
+  private void reachMinimumBeside(List<LateLeaseTrial> late, TrialPlan plan) throws Exception {
+    List<Future<?>> running = new ArrayList<>();
+    late.forEach(trial -> running.add(threads.submit(() -> trials.attempt(trial))));
+    try {
+      reachMinimum(plan);
+    } finally {
+      for (Future<?> trial : running) {
+        trial.get();
+      }
+    }
+    trials.mustHavePassed();
   }
 
   private void reachMinimum(TrialPlan plan) throws Exception {

@@ -26,6 +26,11 @@ public record ProxiedEngine(
     return new ProxiedEngine(other, untouched, address, detour, errors, forgetting);
   }
 
+  /** The same engine behind a proxy. */
+  ProxiedEngine at(InetSocketAddress proxy) {
+    return new ProxiedEngine(target, untouched, proxy, detour, errors, forgetting);
+  }
+
   /** Whether the backend has the hooks that the combination needs. */
   boolean allows(Combination it) {
     return (it.fault().aftermath != Fate.Aftermath.ERROR || errors.isPresent())

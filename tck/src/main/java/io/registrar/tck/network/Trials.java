@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /** Gives each trial its registry, and keeps the first failure that load cannot explain. */
 final class Trials {
+  private static final int LATE_LEASE_TRIES = 3;
+
   private final ProxiedEngine engine;
   private final long seed;
   private final ExecutorService threads;
@@ -52,6 +54,21 @@ final class Trials {
     return passed.result() != Result.UNPREPARED || load.starvation().isEmpty()
         ? passed
         : new Passed(Result.STARVED, passed.exchanges(), "its start state did not come about");
+  }
+
+  void attempt(LateLeaseTrial trial) {
+    for (int tried = 0; tried < LATE_LEASE_TRIES && !haveFailed(); tried++) {
+      MachineLoad load = MachineLoad.watch();
+      try {
+        trial.play(engine, nextRegistry());
+        return;
+      } catch (Exception | AssertionError e) {
+        // The rule itself judges the load after the last try, so that no failure passes unseen.
+        if (load.excuse(e).isEmpty() || tried == LATE_LEASE_TRIES - 1) {
+          failure.compareAndSet(null, trial.failed(e));
+        }
+      }
+    }
   }
 
   /** Whether trials have passed, and none of them connected to its proxy. */
@@ -127,6 +144,10 @@ final class Trials {
       // A first open may also create what all registries of a database share.
       return engine.untouched().get();
     }
+    return nextRegistry();
+  }
+
+  private StorageTarget nextRegistry() {
     String name = engine.target().registry().text();
     // Keep the end of the name, which is the unique part.
     String stem = name.substring(Math.max(0, name.length() - 54));

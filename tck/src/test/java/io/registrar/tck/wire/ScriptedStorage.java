@@ -25,7 +25,9 @@ final class ScriptedStorage extends ForwardingStorage {
   ScriptedStorage(WireClient client, LoadedScript script, ServerMistake mistake) {
     super(
         new WireStorage(
-            client, mistake == ServerMistake.WRITES_WITHOUT_A_TIMEOUT ? LARGE : Limits.LEAST));
+            client,
+            mistake == ServerMistake.WRITES_WITHOUT_A_TIMEOUT ? LARGE : Limits.LEAST,
+            mistake));
     this.client = client;
     this.script = script;
     this.mistake = mistake;
@@ -65,7 +67,11 @@ final class ScriptedStorage extends ForwardingStorage {
   @Override
   public Election election() throws StorageException {
     client.requireOpen();
-    return election;
+    return switch (mistake) {
+      case WINS_FROM_THE_REPLY, RENEWS_FROM_THE_REPLY ->
+          super.election(); // a cell cannot make them
+      default -> election;
+    };
   }
 
   @Override

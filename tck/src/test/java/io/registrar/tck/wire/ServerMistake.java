@@ -9,6 +9,10 @@ public enum ServerMistake {
   ELECTION_LOADS_ITS_SCRIPT_ONCE,
   /** Its cell replaces by a read and an unconditional write. */
   REPLACES_IN_TWO_STEPS,
+  /** Its lease counts from the reply to the campaign. */
+  WINS_FROM_THE_REPLY,
+  /** Its lease counts from the reply to a renewal. */
+  RENEWS_FROM_THE_REPLY,
   /** It takes batches of 16 MiB, and writes them to a socket that has a timeout only for reads. */
   WRITES_WITHOUT_A_TIMEOUT,
   /** It opens on a server that does not sync. */

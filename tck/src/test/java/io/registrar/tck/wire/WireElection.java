@@ -23,9 +23,11 @@ final class WireElection implements Election {
   private static final Duration POLL = Duration.ofMillis(50);
 
   private final WireClient client;
+  private final ServerMistake mistake;
   private final Set<Term> terms = ConcurrentHashMap.newKeySet();
 
-  WireElection(WireClient client) {
+  WireElection(WireClient client, ServerMistake mistake) {
+    this.mistake = mistake;
     this.client = client;
   }
 
@@ -40,7 +42,10 @@ final class WireElection implements Election {
       Deadline lease = Deadline.after(LEASE);
       try {
         if (replace(WireMessage.ABSENT, value, lease) && !lease.hasPassed()) {
-          Term term = new Term(value, lease);
+          Term term =
+              new Term(
+                  value,
+                  mistake == ServerMistake.WINS_FROM_THE_REPLY ? Deadline.after(LEASE) : lease);
           terms.add(term);
           Daemons.start("wire-renewal", term::renew);
           return Optional.of(term);
@@ -130,7 +135,8 @@ final class WireElection implements Election {
           Deadline renewed = Deadline.after(LEASE);
           try {
             if (replace(value, value, renewed)) {
-              extend(renewed);
+              extend(
+                  mistake == ServerMistake.RENEWS_FROM_THE_REPLY ? Deadline.after(LEASE) : renewed);
             } else {
               ended.countDown();
             }

@@ -27,13 +27,13 @@ final class WireStorage implements Storage, HeadLookup, MergedChanges {
   private final Limits limits;
 
   WireStorage(WireClient client) {
-    this(client, Limits.LEAST);
+    this(client, Limits.LEAST, ServerMistake.NONE);
   }
 
-  WireStorage(WireClient client, Limits limits) {
+  WireStorage(WireClient client, Limits limits, ServerMistake mistake) {
     this.limits = limits;
     this.client = client;
-    this.election = new WireElection(client);
+    this.election = new WireElection(client, mistake);
   }
 
   @Override
