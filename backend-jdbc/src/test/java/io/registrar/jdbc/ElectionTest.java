@@ -71,14 +71,14 @@ class ElectionTest {
     try (Storage here = database.open()) {
       assertThat(here.clockElsewhere(SOON)).isEmpty();
     }
-    // Another address of the loopback interface stands for another machine.
+    String other = SecondLoopback.address();
     Files.writeString(
         database.server().data().resolve("pg_hba.conf"),
-        "host all all 127.0.0.2/32 scram-sha-256\n",
+        "host all all " + other + "/32 scram-sha-256\n",
         StandardOpenOption.APPEND);
     database.sql("select pg_reload_conf()");
     String url = PostgresServer.url(database.server().address(), database.name());
-    Map<String, String> elsewhere = Map.of("jdbc_url", url + "?localSocketAddress=127.0.0.2");
+    Map<String, String> elsewhere = Map.of("jdbc_url", url + "?localSocketAddress=" + other);
     Instant before = Instant.now().minusMillis(1);
     Deadline.after(SOON)
         .await("the server lets that address in", () -> clock(database, elsewhere).isPresent());
@@ -94,7 +94,10 @@ class ElectionTest {
         assertThat(here.clockElsewhere(SOON)).isEmpty();
       }
       Instant before = Instant.now().minusMillis(1);
-      assertThat(clock(database, Map.of("jdbc_url", url + "?localSocketAddress=127.0.0.2")))
+      assertThat(
+              clock(
+                  database,
+                  Map.of("jdbc_url", url + "?localSocketAddress=" + SecondLoopback.address())))
           .hasValueSatisfying(time -> assertThat(time).isBetween(before, Instant.now()));
     }
   }

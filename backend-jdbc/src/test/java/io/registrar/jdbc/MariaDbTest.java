@@ -231,7 +231,7 @@ class MariaDbTest {
   void theServersClockCountsIfOnlyTheServerSeesTwoMachines() throws Exception {
     Dialect dialect = JdbcStorageProvider.readUrl(server.url(database)).dialect();
     // Another address of the loopback interface stands for a proxy beside the master.
-    try (Handle proxied = logIn("&localSocketAddress=127.0.0.2");
+    try (Handle proxied = logIn("&localSocketAddress=" + SecondLoopback.address());
         Handle direct = logIn("")) {
       assertThat(dialect.clockElsewhere(proxied)).as("a server of this name").isEmpty();
       proxied.execute("set @machine = 'another'");

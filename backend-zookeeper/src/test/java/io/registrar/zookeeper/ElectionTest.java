@@ -7,6 +7,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
@@ -32,6 +33,7 @@ class ElectionTest {
   private static final Candidate ANN = new Candidate("ann", "http://10.0.0.1:5050");
   private static final Candidate BOB = new Candidate("b:o/b", "");
   private static final Duration LONG = Registries.TIMEOUT;
+  private static final Map<String, String> PATIENT = Map.of("zk_session_timeout", "20secs");
 
   private TestingServer server;
   private TcpProxy proxy;
@@ -42,9 +44,18 @@ class ElectionTest {
   void start() throws Exception {
     server = new TestingServer();
     proxy = LostResponsesTest.proxyTo(server);
-    Map<String, String> quick = Map.of("zk_session_timeout", "2secs");
-    anns = Registries.open("zk://127.0.0.1:" + proxy.address().getPort() + "/election", quick);
-    bobs = Registries.open("zk://" + server.getConnectString() + "/election", quick);
+    anns = behindTheProxy(PATIENT);
+    bobs = Registries.open("zk://" + server.getConnectString() + "/election", PATIENT);
+  }
+
+  private Storage behindTheProxy(Map<String, String> options) throws StorageException {
+    return Registries.open("zk://127.0.0.1:" + proxy.address().getPort() + "/election", options);
+  }
+
+  /** For a test that waits for the session to expire. */
+  private void shortenAnnsSession() throws StorageException {
+    anns.close();
+    anns = behindTheProxy(Map.of("zk_session_timeout", "4secs"));
   }
 
   @AfterEach
@@ -60,7 +71,7 @@ class ElectionTest {
         () -> {
           try {
             return storage.election().campaign(who, LONG);
-          } catch (io.registrar.spi.StorageException e) {
+          } catch (StorageException e) {
             throw new CompletionException(e);
           }
         });
@@ -68,6 +79,7 @@ class ElectionTest {
 
   @Test
   void oneLeadsAndTheOtherIsTold() throws Exception {
+    checkRights(bobs);
     assertThat(bobs.election().leader(LONG)).isEmpty();
 
     Optional<Leadership> won = anns.election().campaign(ANN, LONG);
@@ -96,12 +108,13 @@ class ElectionTest {
     anns.resign();
 
     assertThat(anns.awaitEnd(Duration.ZERO)).isTrue();
-    assertThat(waiting.get(5, TimeUnit.SECONDS)).isPresent();
+    assertThat(waiting.get(LONG.toSeconds(), TimeUnit.SECONDS)).isPresent();
     assertThat(this.anns.election().leader(LONG)).contains(BOB);
   }
 
   @Test
   void aLeaderThatIsCutOffLearnsItAndIsReplaced() throws Exception {
+    shortenAnnsSession();
     Leadership anns = this.anns.election().campaign(ANN, LONG).orElseThrow();
     CompletableFuture<Optional<Leadership>> waiting = campaign(bobs, BOB);
 
@@ -117,6 +130,7 @@ class ElectionTest {
   @Test
   @Tag("slow")
   void aLeaseEndsByTheClockWhileTheClientReportsNothing() throws Exception {
+    shortenAnnsSession();
     Leadership won = anns.election().campaign(ANN, LONG).orElseThrow();
     EnsembleClient ensemble = ((ZooKeeperStorage) anns).ensemble();
     assertThat(won.awaitEnd(ensemble.sessionTimeout())).as("it is renewed").isFalse();
@@ -146,23 +160,20 @@ class ElectionTest {
 
   @Test
   void aCandidacyWhoseReplyIsLostDoesNotBlockItsAuthor() throws Exception {
-    String url = "zk://127.0.0.1:" + proxy.address().getPort() + "/election";
-    try (Storage patient = Registries.open(url, Map.of("zk_session_timeout", "60secs"))) {
-      patient.election().campaign(ANN, LONG).orElseThrow().resign();
-      awaitLeader(patient, Optional.empty());
-      proxy.hold(Direction.TO_CLIENT);
-      assertThat(patient.election().campaign(ANN, Duration.ofMillis(300))).isEmpty();
-      awaitLeader(bobs, Optional.of(ANN));
+    checkRights(anns);
+    proxy.hold(Direction.TO_CLIENT);
+    assertThat(anns.election().campaign(ANN, Duration.ofMillis(300))).isEmpty();
+    awaitLeader(bobs, Optional.of(ANN));
 
-      proxy.cut();
-      proxy.heal();
+    proxy.cut();
+    proxy.heal();
 
-      assertThat(patient.election().campaign(ANN, LONG)).isPresent();
-    }
+    assertThat(anns.election().campaign(ANN, LONG)).isPresent();
   }
 
   @Test
   void aStrayNodeIsDeletedWhenItsAuthorsCandidacyEnds() throws Exception {
+    checkRights(anns);
     leaveStrayNodeOfAnn(anns);
 
     assertThat(anns.election().campaign(ANN, Duration.ofMillis(300))).isEmpty();
@@ -172,14 +183,11 @@ class ElectionTest {
 
   @Test
   void aStrayNodeIsDeletedWhenItsAuthorReconnects() throws Exception {
-    String url = "zk://127.0.0.1:" + proxy.address().getPort() + "/election";
-    try (Storage patient = Registries.open(url, Map.of("zk_session_timeout", "60secs"))) {
-      leaveStrayNodeOfAnn(patient);
+    leaveStrayNodeOfAnn(anns);
 
-      proxy.cut();
+    proxy.cut();
 
-      assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
-    }
+    assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
   }
 
   @Test
@@ -190,6 +198,12 @@ class ElectionTest {
 
     assertThat(bobs.election().campaign(BOB, Duration.ofMillis(300))).isEmpty();
     assertThat(bobs.election().leader(LONG)).contains(ANN);
+  }
+
+  /** A storage's first campaign does that, and would fail if it were too brief for the answer. */
+  private static void checkRights(Storage storage) throws Exception {
+    storage.election().campaign(ANN, LONG).orElseThrow().resign();
+    awaitLeader(storage, Optional.empty());
   }
 
   /** As Curator does when it repeats a creation whose reply was lost. */
