@@ -35,36 +35,12 @@ class CellElectionTest {
   private final CompletableFuture<Boolean> healed = new CompletableFuture<>();
   private final List<CellElection> elections = new ArrayList<>();
 
-  private final class Cell implements ElectionCell {
-    volatile Runnable afterWrite = () -> {};
-
-    @Override
-    public Optional<Tagged> read(Duration timeout) {
-      return Optional.ofNullable(content.get())
-          .filter(hex -> !hex.isEmpty())
-          .map(hex -> new Tagged(HexFormat.of().parseHex(hex), hex));
-    }
-
-    @Override
-    public boolean create(byte[] bytes, Duration timeout) {
-      return replace("", bytes, timeout);
-    }
-
-    @Override
-    public boolean replace(String tag, byte[] bytes, Duration timeout) {
-      String hex = HexFormat.of().formatHex(bytes);
-      boolean wrote = hex.equals(content.updateAndGet(old -> old.equals(tag) ? hex : old));
-      afterWrite.run();
-      return wrote;
-    }
-  }
-
   private void hang() {
     hung.complete(true);
     healed.join();
   }
 
-  private CellElection open(Cell cell, Duration lease) {
+  private CellElection open(MemoryCell cell, Duration lease) {
     elections.add(new CellElection(cell, "memory", lease));
     return elections.get(elections.size() - 1);
   }
@@ -80,7 +56,7 @@ class CellElectionTest {
 
   @Test
   void aHungBidEndsTheCampaignInTimeAndTheNextOneCollectsIt() throws Exception {
-    Cell cell = new Cell();
+    MemoryCell cell = new MemoryCell(content);
     cell.afterWrite = this::hang;
     CellElection election = open(cell, NEVER);
     while (!hung.isDone()) {
@@ -93,11 +69,11 @@ class CellElectionTest {
 
   @Test
   void anInterruptedThreadResignsAtOnceAndKeepsItsFlag() throws Exception {
-    Leadership first = open(new Cell(), NEVER).campaign(A, LONG).orElseThrow();
+    Leadership first = open(new MemoryCell(content), NEVER).campaign(A, LONG).orElseThrow();
     Thread.currentThread().interrupt();
     first.resign();
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(open(new Cell(), NEVER).campaign(B, LONG)).isPresent();
+    assertThat(open(new MemoryCell(content), NEVER).campaign(B, LONG)).isPresent();
   }
 
   /** The command asks once, and refuses to migrate a registry that has a leader. */
@@ -105,19 +81,20 @@ class CellElectionTest {
   void aNewWatcherWaitsOutADeadHoldersLease() throws Exception {
     Deadline lease = Deadline.after(Duration.ofMillis(200));
     leaveNote(lease.length());
-    assertThat(open(new Cell(), NEVER).leader(LONG)).isEmpty();
+    assertThat(open(new MemoryCell(content), NEVER).leader(LONG)).isEmpty();
     assertThat(lease.hasPassed()).isTrue();
   }
 
   @Test
   void aNewWatcherThatRunsOutOfTimeNamesTheHolder() throws Exception {
     leaveNote(NEVER);
-    assertThat(open(new Cell(), Duration.ofMillis(100)).leader(Duration.ofSeconds(1))).contains(A);
+    assertThat(open(new MemoryCell(content), Duration.ofMillis(100)).leader(Duration.ofSeconds(1)))
+        .contains(A);
   }
 
   @Test
   void aWatcherThatSawTheNoteArriveDoesNotWait() throws Exception {
-    CellElection watcher = open(new Cell(), NEVER);
+    CellElection watcher = open(new MemoryCell(content), NEVER);
     assertThat(watcher.leader(LONG)).isEmpty();
     leaveNote(NEVER);
     assertThat(watcher.leader(NEVER)).contains(A);
@@ -130,19 +107,19 @@ class CellElectionTest {
 
   @Test
   void closingResignsAndFailsLaterCalls() throws Exception {
-    CellElection election = open(new Cell(), NEVER);
+    CellElection election = open(new MemoryCell(content), NEVER);
     Leadership first = election.campaign(A, LONG).orElseThrow();
     election.close();
     assertThat(first.awaitEnd(ZERO)).isTrue();
     first.resign();
     assertThatThrownBy(() -> election.campaign(A, LONG)).isInstanceOf(ClosedException.class);
     assertThatThrownBy(() -> election.leader(LONG)).isInstanceOf(ClosedException.class);
-    assertThat(open(new Cell(), NEVER).leader(LONG)).isEmpty();
+    assertThat(open(new MemoryCell(content), NEVER).leader(LONG)).isEmpty();
   }
 
   @Test
   void closingEndsAHungCampaignAndWithdrawsItsBid() throws Exception {
-    Cell cell = new Cell();
+    MemoryCell cell = new MemoryCell(content);
     cell.afterWrite = this::hang;
     CellElection election = open(cell, NEVER);
     FutureTask<?> campaign = new FutureTask<>(() -> election.campaign(A, NEVER));
@@ -151,6 +128,6 @@ class CellElectionTest {
     cell.afterWrite = () -> {};
     election.close();
     assertThatThrownBy(campaign::get).hasCauseInstanceOf(ClosedException.class);
-    assertThat(open(new Cell(), NEVER).leader(LONG)).isEmpty();
+    assertThat(open(new MemoryCell(content), NEVER).leader(LONG)).isEmpty();
   }
 }
