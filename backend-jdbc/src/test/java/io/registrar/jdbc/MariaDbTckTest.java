@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageProvider;
@@ -17,13 +18,17 @@ import org.junit.jupiter.api.Tag;
 /** MariaDB keeps the storage contract. */
 @Tag("slow")
 class MariaDbTckTest extends StorageTck {
+  MySqlServer.Flavour flavour() {
+    return MySqlServer.Flavour.MARIADB;
+  }
+
   MySqlServer server() {
-    return MySqlServer.shared(MySqlServer.Flavour.MARIADB);
+    return MySqlServer.shared(flavour());
   }
 
   /** A server like {@link #server}, for a test that harms it. */
   MySqlServer startAnother() throws IOException {
-    return MySqlServer.startNew(MySqlServer.Flavour.MARIADB);
+    return MySqlServer.startNew(flavour());
   }
 
   Class<? extends StorageProvider> provider() {
@@ -47,7 +52,12 @@ class MariaDbTckTest extends StorageTck {
 
   @Override
   protected Faults faults() {
-    return Faults.none()
+    // Each rule with replicas starts three servers, which takes too long for the other runs.
+    Faults ofThisRun =
+        ThisRun.isLong()
+            ? Faults.none().withReplicas(() -> new SemiSynchronousReplicas(flavour()))
+            : Faults.none();
+    return ofThisRun
         .withConnection(
             server().address(),
             (target, proxy) -> target.with("jdbc_url", server().url(database(target), proxy)))

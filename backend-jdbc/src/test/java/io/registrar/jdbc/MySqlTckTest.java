@@ -2,7 +2,6 @@ package io.registrar.jdbc;
 
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.spi.StorageProvider;
-import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
 /** MySQL keeps the storage contract. */
@@ -14,12 +13,7 @@ class MySqlTckTest extends MariaDbTckTest {
   }
 
   @Override
-  MySqlServer startAnother() throws IOException {
-    return MySqlServer.startNew(MySqlServer.Flavour.MYSQL);
-  }
-
-  @Override
-  MySqlServer server() {
-    return MySqlServer.shared(MySqlServer.Flavour.MYSQL);
+  MySqlServer.Flavour flavour() {
+    return MySqlServer.Flavour.MYSQL;
   }
 }
