@@ -1,6 +1,8 @@
 package io.registrar.log.ensemble;
 
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.registry.RestartableMajority;
 import io.registrar.log.registry.StallableEnsemble;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
@@ -10,6 +12,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -20,6 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicatedLogEnsembleTckTest extends StorageTck {
   @TempDir private static Path root;
   @AutoClose private static MemberPool pool;
+
+  private String rule;
+
+  @RegisterExtension
+  final BeforeEachCallback noteTheRule =
+      context -> rule = context.getRequiredTestMethod().getName();
 
   @BeforeAll
   static void start() throws IOException {
@@ -34,6 +44,13 @@ class ReplicatedLogEnsembleTckTest extends StorageTck {
 
   @Override
   protected Faults faults() {
+    if (ThisRun.isLong() && rule.equals("rule_7_3_aStorageOutlivesARestartOfItsEngine")) {
+      // The pool's members cannot take this detour, so no other rule is offered it. This rule takes
+      // the address from its own engine.
+      return Faults.none()
+          .withConnection(pool.address(), RestartableMajority::detour)
+          .withRestart(RestartableMajority::new);
+    }
     return Faults.none().withReplicas(StallableEnsemble::new);
   }
 }

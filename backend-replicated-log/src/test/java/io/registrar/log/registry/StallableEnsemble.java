@@ -108,12 +108,19 @@ public final class StallableEnsemble implements Faults.ReplicatedEngine {
       addresses.forEach(
           (to, own) ->
               routes.put(new MemberId(to), to == id ? own : links.get(new Link(id, to)).address()));
-      LogStorage member = TestEnsemble.open(root, Pace.DEFAULT, id, addresses.get(id), routes);
-      members.put(id, member);
-      AddressBook book = member.log().peers().addresses();
-      routes.forEach((to, route) -> book.merge(to, new AddressBook.DatedAddress(route, PINNED)));
+      members.put(id, openPinned(root, id, routes));
     }
     resume();
+  }
+
+  /** Opens a member that keeps to these routes, and listens at its own. */
+  static LogStorage openPinned(Path root, int id, Map<MemberId, InetSocketAddress> routes)
+      throws StorageException {
+    LogStorage member =
+        TestEnsemble.open(root, Pace.DEFAULT, id, routes.get(new MemberId(id)), routes);
+    AddressBook book = member.log().peers().addresses();
+    routes.forEach((to, route) -> book.merge(to, new AddressBook.DatedAddress(route, PINNED)));
+    return member;
   }
 
   @Override
