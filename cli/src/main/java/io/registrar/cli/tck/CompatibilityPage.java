@@ -4,11 +4,16 @@ import io.registrar.spi.Capability;
 import io.registrar.tck.ContractRules;
 import io.registrar.tck.report.TckReport;
 import io.registrar.tck.report.Verdict;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -17,6 +22,9 @@ import java.util.stream.Collectors;
 final class CompatibilityPage {
   /** The prefix of the list of storages that have no report. */
   static final String WITHOUT = "Storages without a report: ";
+
+  /** No release has this provider, so only the run of Registrar's own tests reports on it. */
+  static final String OWN_ENSEMBLE = "io.registrar.log.ensemble.BorrowedMemberProvider";
 
   private static final String INTRODUCTION =
       """
@@ -50,6 +58,7 @@ final class CompatibilityPage {
     page.verdicts();
     page.declared();
     page.rules();
+    page.ownGaps();
     page.speeds();
     page.runs();
     return page.text.toString();
@@ -97,6 +106,17 @@ final class CompatibilityPage {
     line("Not tested by the kit:").line("");
     untested.forEach(this::line);
     line("");
+  }
+
+  private void ownGaps() {
+    if (reports.stream().noneMatch(report -> report.provider().equals(OWN_ENSEMBLE))) {
+      return;
+    }
+    try (InputStream gaps = CompatibilityPage.class.getResourceAsStream("own-gaps.md")) {
+      line(new String(Objects.requireNonNull(gaps).readAllBytes(), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read own-gaps.md from the command's jar", e);
+    }
   }
 
   private void speeds() {

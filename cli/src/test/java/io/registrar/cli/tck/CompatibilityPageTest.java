@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the page shows, and that the one in {@code docs/} is no older than rules and storages. */
@@ -83,6 +85,54 @@ class CompatibilityPageTest {
         .containsOnly(Integer.toString(ContractRules.testCount()));
   }
 
+  @Test
+  void ourTestsAreNotCitedForAnotherStorageOfTheSameName() {
+    assertThat(CompatibilityPage.of(List.of(report("replicated_log_ensemble")), List.of()))
+        .doesNotContain("## Gaps");
+  }
+
+  @Test
+  void theExplanationOfGapsIsGeneratedAndOmitsNoPart() throws Exception {
+    assertThat(Files.readString(PAGE)).as(STALE).contains(gaps());
+    assertThat(Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("- ")))
+        .isNotEmpty()
+        .allSatisfy(part -> assertThat(gaps()).contains(part.substring(2, part.indexOf(':'))));
+  }
+
+  @Test
+  void theExplanationOfGapsNamesClassesThatExist() throws Exception {
+    List<String> sources = new ArrayList<>();
+    for (String module :
+        List.of(
+            "registrar-api",
+            "backend-jdbc",
+            "backend-replicated-log",
+            "cluster-tests/campaign",
+            "cluster-tests/scripted")) {
+      try (Stream<Path> files = Files.walk(Path.of("..", module, "src"))) {
+        files.forEach(file -> sources.add(file.getFileName().toString()));
+      }
+    }
+    assertThat(
+            Pattern.compile("\\w+Test\\b")
+                .matcher(gaps())
+                .results()
+                .map(it -> it.group() + ".java"))
+        .isNotEmpty()
+        .isSubsetOf(sources);
+    assertThat(
+            Path.of(
+                "../backend-replicated-log/src/test/java",
+                CompatibilityPage.OWN_ENSEMBLE.replace('.', '/') + ".java"))
+        .exists();
+  }
+
+  private static String gaps() {
+    String page =
+        CompatibilityPage.of(List.of(report("log", CompatibilityPage.OWN_ENSEMBLE)), List.of());
+    return page.substring(page.indexOf("## Gaps"), page.indexOf("## Speed"));
+  }
+
   private static String lineThatBegins(String beginning) throws Exception {
     return Files.readAllLines(PAGE).stream()
         .filter(line -> line.startsWith(beginning))
@@ -101,9 +151,13 @@ class CompatibilityPageTest {
   }
 
   private static TckReport report(String storage, RuleResult... results) {
+    return report(storage, "org.example.Mine", results);
+  }
+
+  private static TckReport report(String storage, String provider, RuleResult... results) {
     return new TckReport(
         storage,
-        "org.example.Mine",
+        provider,
         "1",
         Map.of("capabilities", "DURABLE, SHARED"),
         List.of(results),
