@@ -16,9 +16,11 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each acknowledged token is greater than all before it, whatever happens to the registry. */
@@ -114,6 +116,23 @@ class FencingTokenTest {
   }
 
   @Test
+  void aRegistryThatReplacesALostOneContinuesBeyondItAlsoAfterARestore() throws Exception {
+    lead().close();
+    new RegistryLoss("lost", 1, 5 * RegistryImport.AHEAD).acceptIn(storage, SOON);
+    try (Registrar leader = lead()) {
+      take(leader, 1);
+    }
+
+    Storage backup = storage;
+    storage = new ScriptedStorage(Capability.DURABLE);
+    restore(backup);
+
+    try (Registrar leader = lead()) {
+      take(leader, 1);
+    }
+  }
+
+  @Test
   void tokensGrowWithinACommitAndAcrossBatchesThatAreDecidedAhead() throws Exception {
     try (Registrar leader = lead()) {
       List<CompletableFuture<Outcome<long[]>>> all = new ArrayList<>();
@@ -129,6 +148,21 @@ class FencingTokenTest {
       assertThat(leader.applyAndWait(edit -> tokens(edit, 32_769)))
           .isInstanceOfSatisfying(
               Outcome.Refused.class, it -> assertThat(it.cause()).isEqualTo(Refusal.Cause.LIMIT));
+    }
+  }
+
+  @Test
+  void operationsThatWaitTogetherTakeNoTokensOfTheNextCommit() throws Exception {
+    try (Registrar leader = lead()) {
+      CompletableFuture<Boolean> allWait = new CompletableFuture<>();
+      leader.apply(edit -> allWait.join());
+      var all = Stream.generate(() -> leader.apply(edit -> tokens(edit, 32_768))).limit(6).toList();
+      allWait.complete(true);
+
+      for (var one : all) {
+        Arrays.stream(one.join().result()).forEach(this::saw);
+      }
+      take(leader, 1);
     }
   }
 

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
+import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
 import io.registrar.spi.HeadLookup;
+import io.registrar.spi.HeadLookup.Head;
 import io.registrar.spi.Header;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
@@ -48,6 +50,13 @@ class HeadLookupTest {
       assertThat(new RegistryReader(storage, options).readAfter(elsewhere.registry()).digest())
           .isEqualTo(here.registry().digest());
     }
+  }
+
+  @Test
+  void aCopyWithRecordsIsNotServedForAnEmptyStorage() throws Exception {
+    Registry copy = new Registry(0, 0, Records.EMPTY.with(MasterInfo.TYPE, options.master()));
+
+    assertThat(new RegistryReader(storage, options).readAfter(copy).size()).isZero();
   }
 
   @Test

@@ -11,21 +11,26 @@ import io.registrar.record.RecordType;
 import io.registrar.record.SetAside;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
+import io.registrar.spi.ClosedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import io.registrar.spi.UnavailableException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What may be led, and what is refused with the reason and the way out. */
 class RecoveryTest {
@@ -77,6 +82,51 @@ class RecoveryTest {
     admitThree();
     editHeader("\"state\":\"ACTIVE\",\"note\":\"\"", "\"state\":\"MOVED\",\"note\":\"to jdbc\"");
     assertRefused("not active but MOVED (to jdbc)");
+  }
+
+  @Test
+  void aLaterReleasesFieldInTheHeaderOutlastsATerm() throws Exception {
+    admitThree();
+    editHeader("\"level\":1", "\"level\":1,\"later\":7");
+
+    try (Registrar registrar = Registrar.recover(storage, options().build())) {
+      admit(registrar, "a4");
+    }
+
+    assertThat(storage.read(TIMEOUT).header().bytes())
+        .asString(StandardCharsets.UTF_8)
+        .contains("\"later\":7");
+  }
+
+  @Test
+  void aTakeoverThatFailsLeavesNoSessionOpen() {
+    CompletableFuture<StorageSession> used = new CompletableFuture<>();
+    storage.then(
+        (session, batch, timeout) -> {
+          used.complete(session);
+          throw new UnavailableException("away");
+        });
+
+    assertRefused("away");
+
+    assertThatThrownBy(() -> used.join().confirm(TIMEOUT)).isInstanceOf(ClosedException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"read", "readAfter", "check"})
+  void aMasterThatHasOnlyReadTheRegistryFoundsNoOther(String call) throws Exception {
+    RegistryReader reader = new RegistryReader(storage, options().build());
+    try (Registrar leader = Registrar.recover(storage, plain().build())) {
+      switch (call) {
+        case "read" -> reader.read();
+        case "readAfter" ->
+            assertThat(reader.readAfter(leader.registry())).isSameAs(leader.registry());
+        default -> reader.check();
+      }
+    }
+    storage = new ScriptedStorage(Capability.DURABLE);
+
+    assertRefused("storage is empty");
   }
 
   @Test

@@ -37,7 +37,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
@@ -67,6 +69,10 @@ class RequestFingerprintTest {
 
   static final class Bean extends Base {
     transient int cache;
+  }
+
+  static final class Ring {
+    final Ring next = this;
   }
 
   /** Receipts hold these hashes, so none may ever change. */
@@ -179,7 +185,14 @@ class RequestFingerprintTest {
   void aNumbersClassAndACacheDoNotCount() {
     assertThat(
             List.<Object>of(
-                10L, 10.0, 10f, BigInteger.TEN, new BigDecimal("10.0"), OptionalInt.of(10)))
+                10L,
+                10.0,
+                10f,
+                BigInteger.TEN,
+                new BigDecimal("10.0"),
+                OptionalInt.of(10),
+                OptionalLong.of(10),
+                OptionalDouble.of(10)))
         .map(RequestKey::fingerprintOf)
         .containsOnly(fingerprintOf(10));
     Bean used = new Bean();
@@ -213,6 +226,20 @@ class RequestFingerprintTest {
     assertThat(fingerprintOf(deep)).hasSize(64);
     List<Object> deeper = List.of(deep);
     assertThatThrownBy(() -> fingerprintOf(deeper)).isInstanceOf(MalformedTextException.class);
+  }
+
+  @Test
+  void aRequestThatContainsItselfIsRejected() {
+    Object[] array = new Object[1];
+    array[0] = array;
+    Map<Object, Object> asValue = new HashMap<>();
+    asValue.put("a", asValue);
+    Map<Object, Object> asKey = new HashMap<>();
+    asKey.put(asKey, "a");
+
+    for (Object request : List.of(array, asValue, asKey, new Ring())) {
+      assertThatThrownBy(() -> fingerprintOf(request)).isInstanceOf(MalformedTextException.class);
+    }
   }
 
   private static void assertAllDiffer(Object... requests) {

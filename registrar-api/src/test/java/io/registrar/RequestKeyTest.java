@@ -11,10 +11,13 @@ import io.registrar.testing.TestRegistrar;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestKeyTest {
   record Count(String id, long value) {
@@ -144,6 +147,17 @@ class RequestKeyTest {
     await().until(() -> registry.registry().records().count(Receipt.KIND) < 2);
     assertThat(add(usual)).isEqualTo(1);
     assertThat(add(brief)).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PT1S", "PT1.5S", "PT9223372036854775807.5S"})
+  void aReceiptIsKeptNoShorterThanAsked(Duration kept) {
+    RequestKey key = RequestKey.of("", "k", "").keptFor(kept);
+    add(key);
+
+    registry.clock().advance(Collections.min(List.of(kept, Duration.ofDays(365))));
+
+    assertThat(registry.apply(key.once(Count.TYPE, ADD)).value()).isEqualTo(1);
   }
 
   /** The expected texts are what release 1.0.0 stores. */

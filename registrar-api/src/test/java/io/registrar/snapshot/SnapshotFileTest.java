@@ -8,6 +8,7 @@ import io.registrar.Principal;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.Sha256;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.AgentInfo;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -184,6 +186,22 @@ class SnapshotFileTest {
     assertRefused("SHA-256");
     pack((lines + "more\n").getBytes(UTF_8));
     assertRefused("data follows its trailer");
+  }
+
+  @Test
+  void aFileWithFewerRecordsThanItDeclaresIsRefusedDespiteItsChecksum() throws Exception {
+    SnapshotFile.save(registrar.snapshot(), file(), Progress.NONE);
+    String lines = new String(unpacked(), UTF_8);
+    String declaringMore = lines.replaceFirst("\"records\":", "\"records\":1");
+
+    pack(declaringMore.replace(checksum(lines), checksum(declaringMore)).getBytes(UTF_8));
+
+    assertRefused("it declares 1" + registrar.registry().size() + " records");
+  }
+
+  private static String checksum(String lines) {
+    byte[] beforeTrailer = lines.substring(0, lines.indexOf("{\"end\"")).getBytes(UTF_8);
+    return HexFormat.of().formatHex(Sha256.newDigest().digest(beforeTrailer));
   }
 
   @Test
