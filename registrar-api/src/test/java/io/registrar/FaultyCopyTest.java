@@ -84,6 +84,21 @@ class FaultyCopyTest {
   }
 
   @Test
+  void aTargetThatCatchesUpAfterSomeRoundsIsActivated() throws Exception {
+    AtomicInteger rounds = new AtomicInteger();
+    Progress busy =
+        (done, all) -> {
+          if (rounds.incrementAndGet() < 4) {
+            put(600, "round " + rounds);
+          }
+        };
+
+    new RegistryMove(target, PLACE, busy, TIMEOUT).run(leader);
+
+    assertStates(RegistryState.MOVED, RegistryState.ACTIVE);
+  }
+
+  @Test
   void aTargetThatNeverCatchesUpIsGivenUp() throws Exception {
     put(600, "text");
     AtomicInteger rounds = new AtomicInteger();

@@ -31,6 +31,10 @@ final class FaultyClock extends Clock {
     time.after(random.nextLong(100, 20_000), () -> misbehave(random));
   }
 
+  void step(Duration by) {
+    error += by.toMillis();
+  }
+
   @Override
   public Instant instant() {
     return time.instant().plusMillis(error + (long) (drift * (time.now() - steppedAt)));

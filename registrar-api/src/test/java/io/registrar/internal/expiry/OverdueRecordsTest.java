@@ -80,6 +80,10 @@ class OverdueRecordsTest {
     advance(42);
 
     assertThat(overdue()).containsExactly(overdue(Why.GRACE, 2, 42));
+
+    put("a");
+    advance(1);
+    assertThat(overdue()).as("after a renewal").containsExactly(overdue(Why.GRACE, 1, 23));
   }
 
   @Test

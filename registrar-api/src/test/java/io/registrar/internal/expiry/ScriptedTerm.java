@@ -14,6 +14,7 @@ import java.util.List;
 /** One term in virtual time, in which only that happens which a test asks for. */
 final class ScriptedTerm {
   final Timeline time = new Timeline();
+  final FaultyClock wall = new FaultyClock(time);
   final SimulatedWriter writer = new SimulatedWriter(time, new ExpiryOracle(), Records.EMPTY, 1);
   final TermUnderTest library;
 
@@ -26,8 +27,8 @@ final class ScriptedTerm {
         new TermUnderTest(
             types,
             new BatchSize(1 << 20, keysInABatch),
-            new FaultyClock(time),
-            () -> time.now() * 1_000_000,
+            wall,
+            () -> (time.now() - 1_000_000) * 1_000_000, // System.nanoTime may be negative too.
             writer,
             1,
             onExpiryMillis);
@@ -35,7 +36,7 @@ final class ScriptedTerm {
         new SimulatedWriter.Around() {
           @Override
           public Draft begin(Records records) {
-            return new Draft(records, Principal.MASTER, time.instant(), library.ages());
+            return new Draft(records, Principal.MASTER, wall.instant(), library.ages());
           }
 
           @Override

@@ -22,6 +22,7 @@ import io.registrar.spi.StoredRecord;
 import io.registrar.testing.ForwardingSession;
 import io.registrar.testing.ForwardingStorage;
 import io.registrar.testing.SettableClock;
+import io.registrar.testing.TestRegistrar;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -143,9 +144,24 @@ class ShortTermsTest {
                         .anyMatch(
                             it -> it.why() == Overdue.Why.REMOVAL_FAILS && it.records() == 2));
         assertThat(second.hasTerminated()).isFalse();
+        assertAnotherTypeExpires();
       }
     } finally {
       goOn.complete(true);
+    }
+  }
+
+  private static void assertAnotherTypeExpires() {
+    RecordType<SimulatedClients.Stamped> type =
+        SimulatedClients.expiring("other", 1).onExpiry(any -> edit -> true);
+    try (TestRegistrar registry = TestRegistrar.of(type)) {
+      registry.apply(
+          edit -> {
+            edit.put(type, new SimulatedClients.Stamped("a", edit.now()));
+            return true;
+          });
+      registry.clock().advance(Duration.ofSeconds(2));
+      assertThat(registry.registry().count(type)).isZero();
     }
   }
 

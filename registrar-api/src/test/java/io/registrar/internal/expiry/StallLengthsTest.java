@@ -77,6 +77,14 @@ class StallLengthsTest {
   }
 
   @Test
+  void theTimeBetweenTwoFailuresCountsOnce() {
+    failOnce();
+    term.pass(4_500);
+    failFor(0);
+    assertNewGrace(false);
+  }
+
+  @Test
   void theLeaderFindsOutByItselfThatWritesWorkAgain() {
     term.library.read(term.time.instant());
     term.lead(KEPT - 2);

@@ -117,6 +117,10 @@ final class TermUnderTest {
     expirer.round();
   }
 
+  List<Overdue> overdue() {
+    return expirer.overdue();
+  }
+
   void close() {
     clock.atEnd().ifPresent(writer::submit);
   }
