@@ -85,6 +85,7 @@ class FaultyCopyTest {
 
   @Test
   void aTargetThatCatchesUpAfterSomeRoundsIsActivated() throws Exception {
+    put(600, "text");
     AtomicInteger rounds = new AtomicInteger();
     Progress busy =
         (done, all) -> {
