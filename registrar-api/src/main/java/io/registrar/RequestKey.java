@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.internal.Sha256;
 import io.registrar.internal.expiry.Receipt;
-import io.registrar.internal.expiry.RequestFingerprint;
+import io.registrar.internal.fingerprint.RequestFingerprint;
 import io.registrar.record.Codec;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;

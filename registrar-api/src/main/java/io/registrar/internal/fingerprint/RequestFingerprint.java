@@ -1,4 +1,4 @@
-package io.registrar.internal.expiry;
+package io.registrar.internal.fingerprint;
 
 import io.registrar.internal.Sha256;
 import io.registrar.spi.MalformedTextException;

@@ -1,4 +1,4 @@
-package io.registrar.internal.expiry;
+package io.registrar.internal.fingerprint;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

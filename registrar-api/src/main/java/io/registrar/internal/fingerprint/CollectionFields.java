@@ -1,6 +1,6 @@
-package io.registrar.internal.expiry;
+package io.registrar.internal.fingerprint;
 
-import io.registrar.internal.expiry.RequestFields.Part;
+import io.registrar.internal.fingerprint.RequestFields.Part;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.registrar.internal.expiry;
+package io.registrar.internal.fingerprint;
 
 import java.net.URL;
 import java.security.CodeSource;
