@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.Principal;
 import io.registrar.Registrar;
+import io.registrar.jdbc.LeaseSite.Engine;
 import io.registrar.jdbc.RefusingServer.Fault;
-import io.registrar.jdbc.SlowLeaseTest.Engine;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.StorageSource;
@@ -42,7 +42,7 @@ class PassingRefusalsTest {
   @TempDir Path work;
 
   static Stream<Arguments> faults() {
-    return SlowLeaseTest.engines()
+    return LeaseSite.engines()
         .flatMap(engine -> Stream.of(Fault.values()).map(fault -> Arguments.of(engine, fault)));
   }
 
@@ -112,7 +112,7 @@ class PassingRefusalsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.registrar.jdbc.SlowLeaseTest#engines")
+  @MethodSource(LeaseSite.ENGINES)
   void aFirstStartWaitsForAPrimaryUntilItsFetchTimeout(Engine engine) throws Exception {
     try (RefusingServer server = new RefusingServer(engine, Fault.READ_ONLY)) {
       server.refuse();
@@ -130,7 +130,7 @@ class PassingRefusalsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.registrar.jdbc.SlowLeaseTest#engines")
+  @MethodSource(LeaseSite.ENGINES)
   void aFirstStartWithAWrongPasswordDoesNotWait(Engine engine) throws Exception {
     try (RefusingServer server = new RefusingServer(engine, Fault.LOGIN)) {
       server.refuse();

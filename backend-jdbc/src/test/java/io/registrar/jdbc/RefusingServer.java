@@ -3,7 +3,7 @@ package io.registrar.jdbc;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.sql.SqlServer;
-import io.registrar.jdbc.SlowLeaseTest.Engine;
+import io.registrar.jdbc.LeaseSite.Engine;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
