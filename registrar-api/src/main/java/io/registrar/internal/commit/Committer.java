@@ -83,7 +83,7 @@ final class Committer {
     this.state = state;
     this.session = session;
     this.pending = pending;
-    this.filler = new BatchFiller(state, pending, session, slot, stalls.matter());
+    this.filler = new BatchFiller(state, pending, session, slot, stalls.anyTypeHasGrace());
     this.notifier = notifier;
     this.owner = owner;
     this.slot = slot;

@@ -123,7 +123,7 @@ public final class LeadingRegistrar {
   private void onTimer() {
     loop.giveUpIfOverdue();
     status.watchEnd();
-    if (stalls.matter()) {
+    if (stalls.anyTypeHasGrace()) {
       stalls.measure();
     }
   }
@@ -276,11 +276,11 @@ public final class LeadingRegistrar {
 
   /** Stops record expiry and the marking of agents, as clients can no longer reach this term. */
   public void markEnding() {
-    stalls.lastForGood();
+    stalls.markTermEnding();
   }
 
   public boolean isEnding() {
-    return stalls.lastsForGood();
+    return stalls.isTermEnding();
   }
 
   public RegistrarOptions options() {

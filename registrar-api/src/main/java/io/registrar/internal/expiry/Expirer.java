@@ -37,33 +37,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Removes what has expired, each second of a term, on a thread of its own.
  *
- * <p>It works in passes through the writer's queue. Each pass serves every kind, so that none waits
- * for another, and takes twice as many records as were written during the last, so that it keeps up
- * with any load. A backlog makes the passes grow too, but only so far that no caller waits long
- * behind one.
- *
- * <p>A request thread gets only one renewal through for each pass, so a long run of passes starves
- * workers that share it. While there are leases, a round therefore ends once it has held the writer
- * for a stall's threshold, and a pause lets the workers catch up before it is decided what is due.
+ * <p>It works in passes through the writer's queue: scan the records, plan what is due, submit the
+ * removals, settle their outcomes. Each pass serves every kind, so that none waits for another.
+ * {@linkplain io.registrar.internal.expiry This package's Javadoc} says why a living worker keeps
+ * its lease, and when a dead one's goes.
  */
 public final class Expirer {
   private static final Logger LOG = LoggerFactory.getLogger(Expirer.class);
 
-  /** One removal takes at most this many records, so that callers do not wait long behind it. */
-  private static final int MOST_AT_ONCE = 500;
-
-  /** How many such removals a backlog alone can put into one pass. */
-  private static final int MOST_REMOVALS = 32;
-
   /** Operations on expiry may make each other's records due without end. */
   private static final int MOST_ROUNDS_AT_ONCE = 100;
 
-  private static final int BYTES_OF_LONGEST_KEY = 600;
   private static final long FIRST_ROUND_MILLIS = 200;
-  private static final long BETWEEN_ROUNDS_MILLIS = 1_000;
-
-  /** Workers get no longer to catch up, however long their leases: other kinds wait meanwhile. */
-  private static final long CATCH_UP_MILLIS = 10_000;
 
   /** Counting the overdue records may take a fiftieth of the thread's time. */
   private static final int PARTS_PER_COUNT = 50;
@@ -92,18 +77,35 @@ public final class Expirer {
   private final LongSupplier nanoTime;
   private final Writer writer;
   private final ScheduledExecutorService thread = Daemons.scheduler("registrar-expiry");
+
+  /** The result of the last count, which any thread may read. */
   private volatile List<Overdue> overdue = List.of();
 
-  // Confined to the thread of the rounds.
+  // The other fields are confined to the thread of the rounds.
+
+  /** By kind. It gains the receipts' queue once there is a receipt, and loses none. */
   private final Map<String, ExpiryQueue<?>> queues = new LinkedHashMap<>();
+
+  /** By kind, a minute after its last warning. */
   private final Map<String, Deadline> quietUntil = new HashMap<>();
-  private final Map<String, Integer> arrived = new HashMap<>(); // since the last pass
-  private int removals = 1; // more than one while a backlog lasts
-  private int most;
-  private long pausedUntil;
-  private long countAgainAt;
-  private long removed;
-  private long failures;
+
+  /** By kind, the new records since the last pass. A round without a backlog begins with none. */
+  private final Map<String, Integer> arrivedRecords = new HashMap<>();
+
+  /** The size of the next pass. */
+  private PassSize size;
+
+  /** A round that begins before this moment removes nothing. */
+  private long pausedUntilNanos;
+
+  /** The overdue records are not counted before this moment. */
+  private long countAgainAtNanos;
+
+  /** Only grows in a term, so a difference shows that a pass has removed something. */
+  private long removedRecords;
+
+  /** Only grows in a term, so a difference shows that a removal of a pass has failed. */
+  private long failedRemovals;
 
   private record Sent(Removal<?> removal, CompletableFuture<Outcome<Integer>> outcome) {}
 
@@ -118,10 +120,9 @@ public final class Expirer {
     this.stalls = stalls;
     this.nanoTime = nanoTime;
     this.writer = writer;
-    countAgainAt = nanoTime.getAsLong();
-    pausedUntil = countAgainAt;
-    long fitting = Math.min(usual.keys(), usual.bytes() / BYTES_OF_LONGEST_KEY);
-    most = (int) Math.max(1, Math.min(MOST_AT_ONCE, fitting));
+    countAgainAtNanos = nanoTime.getAsLong();
+    pausedUntilNanos = countAgainAtNanos;
+    size = PassSize.fitting(usual);
     rules.forEach(
         rule ->
             queues.put(rule.type().kind(), new ExpiryQueue<>(rule, clock, stalls, writer.calls())));
@@ -132,7 +133,7 @@ public final class Expirer {
     thread.scheduleWithFixedDelay(
         OutOfMemory.retrying(this::round),
         FIRST_ROUND_MILLIS,
-        BETWEEN_ROUNDS_MILLIS,
+        RoundWork.BETWEEN_ROUNDS_MILLIS,
         TimeUnit.MILLISECONDS);
     writer.end().thenRun(thread::shutdown);
   }
@@ -148,10 +149,10 @@ public final class Expirer {
 
   private void roundsUntilQuiet() {
     long before = -1;
-    for (int i = 0; i < MOST_ROUNDS_AT_ONCE && removed != before; i++) {
-      before = removed;
-      countAgainAt = nanoTime.getAsLong();
-      pausedUntil = countAgainAt;
+    for (int i = 0; i < MOST_ROUNDS_AT_ONCE && removedRecords != before; i++) {
+      before = removedRecords;
+      countAgainAtNanos = nanoTime.getAsLong();
+      pausedUntilNanos = countAgainAtNanos;
       round();
     }
   }
@@ -163,12 +164,12 @@ public final class Expirer {
 
   void round() {
     scan();
-    if (removals == 1) {
-      arrived.clear();
+    if (!size.hasBacklog()) {
+      arrivedRecords.clear();
     }
     try {
       probeIfFailing();
-      if (nanoTime.getAsLong() - pausedUntil < 0) {
+      if (nanoTime.getAsLong() - pausedUntilNanos < 0) {
         pass(List.of()); // only saves the measured time
       } else {
         removeDue();
@@ -177,37 +178,33 @@ public final class Expirer {
       if (!(e.getCause() instanceof RegistrarException)) {
         throw e;
       }
-      removals = 1;
+      size = size.withoutBacklog();
       LOG.debug("nothing has expired this time; the writer reports why", e);
     }
-    count();
+    countOverdue();
   }
 
   /** Makes passes until one has had room for all that was due, or workers need a pause. */
   private void removeDue() {
-    var thresholds = stalls.thresholds(kind -> writer.records().count(kind) > 0);
-    long workedMillis = 0;
-    long enough = CATCH_UP_MILLIS;
+    var leases = stalls.thresholdsMillis(kind -> writer.records().count(kind) > 0);
+    // Without leases, no work is counted, and the lowest threshold is Long.MAX_VALUE.
+    RoundWork work = new RoundWork(leases.getMin(), leases.getMax(), 0, 0);
     do {
-      long begun = nanoTime.getAsLong();
-      long before = removed + failures;
-      removals = pass(queues.values()) ? Math.min(4 * removals, MOST_REMOVALS) : 1;
-      long now = nanoTime.getAsLong();
-      if (removed + failures > before && thresholds.getCount() > 0) {
-        long passMillis = TimeUnit.NANOSECONDS.toMillis(now - begun);
-        workedMillis += passMillis;
-        // The pause outlasts any extension of the retention that this round has caused. A pass
-        // causes one only for the kinds whose threshold it exceeds.
-        enough = Math.min(thresholds.getMax(), Math.max(enough, passMillis));
-        long pause = Math.min(workedMillis, enough + BETWEEN_ROUNDS_MILLIS);
-        pausedUntil = now + TimeUnit.MILLISECONDS.toNanos(pause);
+      long begunNanos = nanoTime.getAsLong();
+      long triedBefore = removedRecords + failedRemovals;
+      boolean moreIsDue = pass(queues.values());
+      size = moreIsDue ? size.withBacklog() : size.withoutBacklog();
+      long nowNanos = nanoTime.getAsLong();
+      if (removedRecords + failedRemovals > triedBefore && leases.getCount() > 0) {
+        work = work.afterPass(TimeUnit.NANOSECONDS.toMillis(nowNanos - begunNanos));
+        pausedUntilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(work.pauseMillis());
       }
-      arrived.clear();
+      arrivedRecords.clear();
       scan();
-      if (removals > 1) {
-        count();
+      if (size.hasBacklog()) {
+        countOverdue();
       }
-    } while (removals > 1 && workedMillis < thresholds.getMin());
+    } while (size.hasBacklog() && work.allowsAnotherPass());
   }
 
   /** Only a commit shows that writes work again, and after a failure nobody else may try one. */
@@ -232,7 +229,8 @@ public final class Expirer {
           Receipt.KIND,
           kind -> new ExpiryQueue<>(ExpiryRule.ofReceipts(), clock, stalls, writer.calls()));
     }
-    queues.forEach((kind, queue) -> arrived.merge(kind, queue.catchUp(records), Integer::sum));
+    queues.forEach(
+        (kind, queue) -> arrivedRecords.merge(kind, queue.catchUp(records), Integer::sum));
   }
 
   /** Submits and awaits one pass of removals, and returns whether more records may be due. */
@@ -243,7 +241,10 @@ public final class Expirer {
     List<Sent> sent = new ArrayList<>();
     boolean more = false;
     for (ExpiryQueue<?> queue : served) {
-      more |= send(queue, sent);
+      int room = plan(queue);
+      List<Stamped> due = queue.due(room);
+      submit(queue, due, sent);
+      more |= due.size() == room;
     }
     boolean advanced = false;
     for (Sent one : sent) {
@@ -257,19 +258,22 @@ public final class Expirer {
     return (more && advanced) || queues.values().stream().anyMatch(ExpiryQueue::isReading);
   }
 
+  /** Returns how many records of this kind the pass has room for. */
+  private int plan(ExpiryQueue<?> queue) {
+    int records = arrivedRecords.getOrDefault(queue.rule.type().kind(), 0);
+    return queue.rule.operation().isPresent()
+        ? size.singleRecords(records, writer.capacity())
+        : size.records(records);
+  }
+
   /** A type's operation may fail, so each of its records gets a removal of its own. */
-  private boolean send(ExpiryQueue<?> queue, List<Sent> sent) {
-    boolean singly = queue.rule.operation().isPresent();
-    int usual = singly ? Math.max(1, Math.min(most, writer.capacity() / 4)) : most * removals;
-    int room = Math.max(usual, 2 * arrived.getOrDefault(queue.rule.type().kind(), 0));
-    int size = singly ? 1 : most;
-    List<Stamped> due = queue.due(room);
-    for (int from = 0; from < due.size(); from += size) {
+  private void submit(ExpiryQueue<?> queue, List<Stamped> due, List<Sent> sent) {
+    int step = queue.rule.operation().isPresent() ? 1 : size.recordsPerRemoval();
+    for (int from = 0; from < due.size(); from += step) {
       var removal =
-          new Removal<>(queue, due.subList(from, Math.min(due.size(), from + size)), writer.end());
+          new Removal<>(queue, due.subList(from, Math.min(due.size(), from + step)), writer.end());
       sent.add(new Sent(removal, writer.submit(removal)));
     }
-    return due.size() == room;
   }
 
   /** Awaits a removal, and returns false if it changed nothing, so that a retry is useless. */
@@ -278,12 +282,11 @@ public final class Expirer {
     try {
       int gone = sent.outcome.join().result();
       removal.due().forEach(removal.queue()::settle);
-      removed += gone;
+      removedRecords += gone;
       return gone > 0;
     } catch (Refusal refusal) {
-      // A storage may refuse a batch within its stated limits.
       if (refusal.cause() == Refusal.Cause.LIMIT && removal.due().size() > 1) {
-        most = Math.min(most, removal.due().size() / 2);
+        size = size.afterRefusalOf(removal.due().size());
       } else {
         failed(removal, refusal);
       }
@@ -297,7 +300,7 @@ public final class Expirer {
   }
 
   private void failed(Removal<?> removal, Throwable why) {
-    failures++;
+    failedRemovals++;
     removal.due().forEach(removal.queue()::failed);
     writer.calls().threw(Place.ON_EXPIRY, Causes.find(why, Throwable.class).orElse(why));
     RecordKey first = removal.queue().rule.type().key(removal.due().get(0).id());
@@ -316,12 +319,14 @@ public final class Expirer {
     return may;
   }
 
-  private void count() {
-    long begun = nanoTime.getAsLong();
-    if (begun - countAgainAt >= 0) {
+  private void countOverdue() {
+    long begunNanos = nanoTime.getAsLong();
+    if (begunNanos - countAgainAtNanos >= 0) {
       overdue = queues.values().stream().flatMap(queue -> queue.overdue().stream()).toList();
-      countAgainAt =
-          begun + Math.min(PARTS_PER_COUNT * (nanoTime.getAsLong() - begun), STALEST_COUNT_NANOS);
+      countAgainAtNanos =
+          begunNanos
+              + Math.min(
+                  PARTS_PER_COUNT * (nanoTime.getAsLong() - begunNanos), STALEST_COUNT_NANOS);
     }
   }
 }

@@ -54,19 +54,40 @@ final class ExpiryQueue<V> {
   private final TermClock clock;
   private final Stalls stalls;
   private final ForeignCalls calls;
+
+  /** The stamped records of {@link #seen} that have been read, less the settled ones. */
   private final Map<Duration, NavigableSet<Entry>> byRetention = new TreeMap<>();
+
+  /** The ids whose stamp function threw at their last reading. They have no entry. */
   private final Set<String> unreadable = new HashSet<>();
+
+  /** The ids whose removal has run, and which the next comparison reads again. */
   private final Set<String> settled = new HashSet<>();
+
+  /** Whether this term has warned of an unreadable stamp. */
   private final AtomicBoolean warned = new AtomicBoolean();
-  private long unreadableSince;
+
+  /** When {@link #unreadable} was last empty, in the term's time. */
+  private long unreadableSinceMillis;
+
+  /** The records as of the last comparison. They stay the same until the first scan is complete. */
   private Records seen = Records.EMPTY;
-  private Iterator<RecordKey> unseen = Collections.emptyIterator(); // left of the first scan
+
+  /** What is left of the first scan. */
+  private Iterator<RecordKey> unseen = Collections.emptyIterator();
 
   /** There is an entry for each record, so this class must stay small. */
   private static final class Entry {
     final String id;
     final Instant stamp;
-    long heldUntil; // in the term's milliseconds
+
+    /**
+     * Until when, in the term's time, it waits after a failed removal or for a future stamp. See
+     * {@link #isHeld}.
+     */
+    long heldUntilMillis;
+
+    /** The failed removals since this entry was added. */
     int failures;
 
     Entry(String id, Instant stamp) {
@@ -130,7 +151,7 @@ final class ExpiryQueue<V> {
       throw e;
     } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
       warnOnce(id, e);
-      unreadableSince = unreadable.isEmpty() ? clock.led() : unreadableSince;
+      unreadableSinceMillis = unreadable.isEmpty() ? clock.led() : unreadableSinceMillis;
       unreadable.add(id);
       return false;
     }
@@ -140,7 +161,7 @@ final class ExpiryQueue<V> {
     Entry entry = new Entry(one.id, one.stamp);
     Duration ahead = clock.untilReached(one.stamp);
     if (!ahead.isZero()) {
-      entry.heldUntil = clock.led() + Millis.of(ahead) + Millis.of(one.retention);
+      entry.heldUntilMillis = clock.led() + Millis.of(ahead) + Millis.of(one.retention);
     }
     queueOf(one).add(entry);
   }
@@ -193,7 +214,7 @@ final class ExpiryQueue<V> {
     Entry wanted = new Entry(one.id, one.stamp);
     for (Entry entry : queueOf(one).subSet(wanted, true, wanted, true)) {
       long pause = 1_000L << Math.min(entry.failures++, Byte.SIZE);
-      entry.heldUntil = clock.led() + Math.min(pause, LONGEST_RETRY_MILLIS);
+      entry.heldUntilMillis = clock.led() + Math.min(pause, LONGEST_RETRY_MILLIS);
     }
   }
 
@@ -240,7 +261,7 @@ final class ExpiryQueue<V> {
           }
         });
     if (!unreadable.isEmpty()) {
-      Duration since = Duration.ofMillis(led - unreadableSince);
+      Duration since = Duration.ofMillis(led - unreadableSinceMillis);
       Why why = Why.STAMP_UNREADABLE;
       found.put(why, new Overdue(rule.type().kind(), why, unreadable.size(), since));
     }
@@ -292,7 +313,7 @@ final class ExpiryQueue<V> {
 
   /** A record waits after a failed removal, or for a future stamp if there is no second clock. */
   private static boolean isHeld(Entry entry, long led, boolean secondClock) {
-    return entry.heldUntil > led && (entry.failures > 0 || !secondClock);
+    return entry.heldUntilMillis > led && (entry.failures > 0 || !secondClock);
   }
 
   private static Set<Entry> before(Instant cutoff, NavigableSet<Entry> queue) {

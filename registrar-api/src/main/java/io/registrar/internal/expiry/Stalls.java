@@ -14,10 +14,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Measures the times in which the leader could take no writes, and so knows which types are in
- * their {@link Grace}. Writes either wait or they fail. They wait for a paused process, or for one
- * call that the watcher of calls has seen to last: an operation, a commit or a callback. A long
- * queue of short calls is no stall, and only {@linkplain #extension extends} the retention.
+ * Measures the times in which the leader could take no writes, and tells each type's {@link Grace},
+ * which decides. Writes either wait or they fail. They wait for a paused process, or for one call
+ * that the watcher of calls has seen to last: an operation, a commit or a callback. A long queue of
+ * short calls is no stall, and only {@linkplain #extension extends} the retention.
  *
  * <p>Each query first accounts for the time that has passed. After a pause, the answer therefore
  * does not depend on which thread wakes first. Thread-safe; no method blocks.
@@ -27,61 +27,84 @@ public final class Stalls {
   private static final long TRIED_WITHIN_MILLIS = 1_200;
 
   private final TermClock clock;
-  private final LongSupplier heldUp;
+  private final LongSupplier heldUpMillis;
   private final LongSupplier nanoTime;
   private final Map<String, Grace> graces = new HashMap<>();
+  private final long lowestThresholdMillis;
 
-  private final long lowestThreshold;
-  private volatile boolean failing;
-  private volatile boolean forGood;
+  /** True from a failed write until the next commit. It changes only under the lock. */
+  private volatile boolean writesFail;
 
-  // Guarded by this.
-  private long measuredNanos;
-  private long measuredLed;
-  private long waited;
-  private long sinceFailure;
+  /** Never becomes false again. */
+  private volatile boolean termEnding;
+
+  // The other fields, and the state of each grace, are guarded by this.
+
+  /** Has the same kinds as {@link #graces}. */
+  private final Map<String, QueueExtension> extensions = new HashMap<>();
+
+  /** The last measurement, in the term's time. All before it is accounted for. */
+  private long measuredAtMillis;
+
+  /** The same moment by {@link #nanoTime}. */
+  private long measuredAtNanos;
+
+  /** For how long the call that held up writes had lasted at that moment, or 0. */
+  private long waitMillis;
+
+  /**
+   * The time since the last failure that no grace has been told of. The next write decides whether
+   * it was failing or serving. At most {@link #TRIED_WITHIN_MILLIS}, and 0 unless writes fail.
+   */
+  private long undecidedMillis;
+
+  /** True until {@link #ignoreWaits}. */
   private boolean countsWaits = true;
 
   /**
-   * @param heldUp for how many milliseconds the call that holds up writes has lasted, or 0
+   * @param heldUpMillis for how long the call that holds up writes has lasted, or 0
    */
   public Stalls(
-      List<RecordType<?>> types, TermClock clock, LongSupplier nanoTime, LongSupplier heldUp) {
-    this.heldUp = heldUp;
+      List<RecordType<?>> types,
+      TermClock clock,
+      LongSupplier nanoTime,
+      LongSupplier heldUpMillis) {
+    this.heldUpMillis = heldUpMillis;
     this.clock = clock;
     this.nanoTime = nanoTime;
-    measuredNanos = nanoTime.getAsLong();
+    measuredAtNanos = nanoTime.getAsLong();
     for (RecordType<?> type : types) {
       if (!type.grace().isZero()) {
         graces.put(type.kind(), new Grace(type.grace(), type.expiry().orElseThrow().retention()));
       }
     }
-    lowestThreshold = graces.values().stream().mapToLong(Grace::threshold).min().orElse(0);
+    graces.forEach((kind, it) -> extensions.put(kind, QueueExtension.none(it.thresholdMillis)));
+    lowestThresholdMillis =
+        graces.values().stream().mapToLong(it -> it.thresholdMillis).min().orElse(0);
   }
 
-  /** Whether any type has a grace. */
-  public boolean matter() {
+  public boolean anyTypeHasGrace() {
     return !graces.isEmpty();
   }
 
   /** The term takes no more requests, so no record of any type may expire in it. */
-  public void lastForGood() {
-    forGood = true;
+  public void markTermEnding() {
+    termEnding = true;
   }
 
-  public boolean lastsForGood() {
-    return forGood;
+  public boolean isTermEnding() {
+    return termEnding;
   }
 
   /** Wraps a caller's operation as it is submitted, to measure its time in the queue. */
   public <R> DraftOperation<R> measuringQueue(DraftOperation<R> operation) {
-    if (!matter()) {
+    if (!anyTypeHasGrace()) {
       return operation;
     }
-    long submitted = nanoTime.getAsLong();
+    long submittedNanos = nanoTime.getAsLong();
     return edit -> {
-      long millis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - submitted);
-      if (millis > lowestThreshold) {
+      long millis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - submittedNanos);
+      if (millis > lowestThresholdMillis) {
         noteQueued(millis);
       }
       return operation.perform(edit);
@@ -90,54 +113,54 @@ public final class Stalls {
 
   private synchronized void noteQueued(long millis) {
     if (countsWaits) {
-      graces.values().forEach(grace -> grace.queued(millis, clock.led()));
+      extensions.replaceAll((kind, it) -> it.afterWait(millis, clock.led()));
     }
   }
 
   /** For how long the records of a kind now outlast their retention. */
   synchronized Duration extension(String kind) {
-    Grace grace = graces.get(kind);
-    return Duration.ofMillis(grace == null ? 0 : grace.extension(clock.led()));
+    QueueExtension extension = extensions.get(kind);
+    return Duration.ofMillis(extension == null ? 0 : extension.millisAt(clock.led()));
   }
 
-  /** The longest waits, in milliseconds, that the workers of these kinds outlast. */
-  synchronized LongSummaryStatistics thresholds(Predicate<String> kinds) {
+  /** The longest waits that the workers of these kinds outlast. */
+  synchronized LongSummaryStatistics thresholdsMillis(Predicate<String> kinds) {
     return graces.entrySet().stream()
         .filter(it -> countsWaits && kinds.test(it.getKey()))
-        .mapToLong(it -> it.getValue().threshold())
+        .mapToLong(it -> it.getValue().thresholdMillis)
         .summaryStatistics();
   }
 
   /** A write has failed, or found the queue full. Writes count as failing until one commits. */
   public void failed() {
-    if (matter()) {
+    if (anyTypeHasGrace()) {
       noteFailure();
     }
   }
 
   public void committed() {
-    if (failing) {
+    if (writesFail) {
       endFailing();
     }
   }
 
   private synchronized void noteFailure() {
-    long now = measure();
-    long lost = failing ? sinceFailure : waited;
-    graces.values().forEach(grace -> grace.failed(lost, now));
-    sinceFailure = 0;
-    failing = true;
+    long nowMillis = measure();
+    long lostMillis = writesFail ? undecidedMillis : waitMillis;
+    graces.values().forEach(grace -> grace.failed(lostMillis, nowMillis));
+    undecidedMillis = 0;
+    writesFail = true;
   }
 
   private synchronized void endFailing() {
     measure();
-    graces.values().forEach(grace -> grace.served(sinceFailure));
-    sinceFailure = 0;
-    failing = false;
+    graces.values().forEach(grace -> grace.served(undecidedMillis));
+    undecidedMillis = 0;
+    writesFail = false;
   }
 
   boolean isFailing() {
-    return failing;
+    return writesFail;
   }
 
   boolean hasGrace(String kind) {
@@ -145,7 +168,7 @@ public final class Stalls {
   }
 
   boolean isInGrace(String kind) {
-    return forGood || (hasGrace(kind) && holds(Objects.requireNonNull(graces.get(kind))));
+    return termEnding || (hasGrace(kind) && holds(Objects.requireNonNull(graces.get(kind))));
   }
 
   private synchronized boolean holds(Grace grace) {
@@ -163,25 +186,25 @@ public final class Stalls {
    */
   public synchronized long measure() {
     long nanos = nanoTime.getAsLong();
-    long now = clock.led();
-    long passed = Math.max(0, now - measuredLed);
+    long nowMillis = clock.led();
+    long passedMillis = Math.max(0, nowMillis - measuredAtMillis);
     // A trusted clock that is set forward, as in a test, has not paused the process.
-    long real = TimeUnit.NANOSECONDS.toMillis(nanos - measuredNanos) + 1;
-    long waiting = countsWaits ? Math.min(passed, real) : 0;
-    waited += waiting;
-    long lost = failing ? Math.max(0, sinceFailure + passed - TRIED_WITHIN_MILLIS) : 0;
-    sinceFailure += failing ? passed - lost : 0;
+    long realMillis = TimeUnit.NANOSECONDS.toMillis(nanos - measuredAtNanos) + 1;
+    waitMillis += countsWaits ? Math.min(passedMillis, realMillis) : 0;
+    long lostMillis =
+        writesFail ? Math.max(0, undecidedMillis + passedMillis - TRIED_WITHIN_MILLIS) : 0;
+    undecidedMillis += writesFail ? passedMillis - lostMillis : 0;
     for (Grace grace : graces.values()) {
-      grace.waited(waited, now);
-      if (failing) {
-        grace.failed(lost, now);
+      grace.waited(waitMillis, nowMillis);
+      if (writesFail) {
+        grace.failed(lostMillis, nowMillis);
       } else {
-        grace.served(passed);
+        grace.served(passedMillis);
       }
     }
-    waited = countsWaits ? heldUp.getAsLong() : 0;
-    measuredNanos = nanos;
-    measuredLed = now;
-    return now;
+    waitMillis = countsWaits ? heldUpMillis.getAsLong() : 0;
+    measuredAtNanos = nanos;
+    measuredAtMillis = nowMillis;
+    return nowMillis;
   }
 }

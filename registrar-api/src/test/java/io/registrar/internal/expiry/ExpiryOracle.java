@@ -106,6 +106,13 @@ final class ExpiryOracle {
     return living;
   }
 
+  /** The last renewals of the workers that have died. */
+  List<Write> deadLeases() {
+    return present.values().stream()
+        .filter(it -> it.key.kind().equals(SimulatedWorkers.KIND) && !living.contains(it.key))
+        .toList();
+  }
+
   int expired(String kind) {
     return expired.getOrDefault(kind, 0);
   }

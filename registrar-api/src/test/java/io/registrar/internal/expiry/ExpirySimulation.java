@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /** Terms, clocks and clients around the library's expiry, on one thread and by one seed. */
@@ -85,7 +86,9 @@ final class ExpirySimulation {
   private final Map<StoredRecord, ExpiryOracle.Write> firstWrites = new HashMap<>();
   private Records records = Records.EMPTY;
   private SimulatedWriter writer;
+  private LeaseDeadline deadline;
   private int terms;
+  private int lastUnsavedTerm;
   private boolean confirmed;
   private long ledBefore;
   private long begun;
@@ -139,6 +142,8 @@ final class ExpirySimulation {
     long origin = random.nextLong();
     LongSupplier nanoTime = () -> origin + (time.now() - begun) * speed;
     writer = new SimulatedWriter(time, oracle, records, term.commitMillis);
+    deadline = new LeaseDeadline(workers, usual.keys());
+    deadline.graceBegins(led());
     long onExpiry = with.contains(With.MASS_DEATH) ? random.nextLong(1, 21) : 0;
     var library = new TermUnderTest(types, usual, wall, nanoTime, writer, ++terms, onExpiry);
     surround(wall, library.ages(), library::afterOperation);
@@ -153,6 +158,8 @@ final class ExpirySimulation {
     startOthers(library, wall);
     time.after(term.millis, () -> end(term.end, library));
     runRounds(library, !types.isEmpty() && with.contains(With.REPEATED_PUTS));
+    lastUnsavedTerm =
+        term.end == End.CLOSED && !with.contains(With.STALLS) ? lastUnsavedTerm : terms;
     finish();
   }
 
@@ -171,7 +178,12 @@ final class ExpirySimulation {
     if (with.contains(With.WORKERS)) {
       workers.start(writer);
     }
-    SimulatedStalls stalls = new SimulatedStalls(random, time, writer, workers.line());
+    // Failures end only with a commit, which the next round makes. Hiccups begin no grace.
+    LongConsumer endsIn =
+        with.contains(With.STALLS)
+            ? millis -> deadline.graceBegins(led() + millis + 1_200)
+            : millis -> {};
+    SimulatedStalls stalls = new SimulatedStalls(random, time, writer, workers.line(), endsIn);
     if (with.contains(With.SHARED_THREADS)) {
       workers.startOnSharedThreads(writer);
     }
@@ -201,7 +213,13 @@ final class ExpirySimulation {
         if (putsAgain && random.nextBoolean()) {
           time.after(0, () -> clients.putAgain(writer));
         }
+        long roundBegun = time.now();
+        var dead = oracle.deadLeases();
         library.round();
+        deadline.roundTook(time.now() - roundBegun, writer.longestWaitInQueue());
+        // A leader that is killed or stalled at its end cannot save how old its leases are.
+        deadline.requireMet(
+            dead.stream().filter(it -> it.term() > lastUnsavedTerm).toList(), led());
       }
     }
   }

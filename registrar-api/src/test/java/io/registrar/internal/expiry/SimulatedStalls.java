@@ -1,9 +1,11 @@
 package io.registrar.internal.expiry;
 
 import java.util.Random;
+import java.util.function.LongConsumer;
 
 /** The times within a term in which its leader can take no writes. */
-record SimulatedStalls(Random random, Timeline time, SimulatedWriter writer, long line) {
+record SimulatedStalls(
+    Random random, Timeline time, SimulatedWriter writer, long line, LongConsumer endsIn) {
   private enum Kind {
     PAUSE,
     BLOCKED_OPERATION,
@@ -69,6 +71,7 @@ record SimulatedStalls(Random random, Timeline time, SimulatedWriter writer, lon
   }
 
   private void stall(Kind kind, long millis) {
+    endsIn.accept(millis);
     switch (kind) {
       case PAUSE -> time.freeze(millis);
       case BLOCKED_OPERATION -> writer.block(millis);

@@ -37,17 +37,20 @@ final class SimulatedWriter {
   private long failingUntil;
   private long fullUntil;
   private long spent;
+  private long longestWait;
   private boolean ended;
 
   /** Whoever waits for it lets the simulation go on meanwhile. */
   private final class Queued<R> extends CompletableFuture<Outcome<R>> {
     final DraftOperation<R> operation;
+    final long submitted = time.now();
 
     Queued(DraftOperation<R> operation) {
       this.operation = operation;
     }
 
     Runnable decide(Draft edit) throws Refusal {
+      longestWait = Math.max(longestWait, time.now() - submitted);
       R result = operation.perform(edit);
       boolean changed = edit.isChanged();
       return () ->
@@ -121,6 +124,10 @@ final class SimulatedWriter {
 
   Records records() {
     return records;
+  }
+
+  long longestWaitInQueue() {
+    return longestWait;
   }
 
   boolean isIdle() {

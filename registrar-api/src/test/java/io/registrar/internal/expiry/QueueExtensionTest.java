@@ -2,19 +2,19 @@ package io.registrar.internal.expiry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class GraceTest {
+class QueueExtensionTest {
   private static final long LED = 100_000;
 
   @Test
   void oneLongWaitIsForgottenWhileTheQueueStaysBusy() {
-    Grace grace = new Grace(Duration.ofSeconds(4), Duration.ofSeconds(4));
-    grace.queued(45_000, LED);
+    QueueExtension extension = QueueExtension.none(1_000);
+    extension = extension.afterWait(45_000, LED);
     for (long now = 100; now <= 30_000; now += 100) {
-      grace.queued(1_200, LED + now);
-      assertThat(grace.extension(LED + now)).isEqualTo(16 * (now <= 16 * 1_200 ? 45_000 : 1_200));
+      extension = extension.afterWait(1_200, LED + now);
+      assertThat(extension.millisAt(LED + now))
+          .isEqualTo(16 * (now <= 16 * 1_200 ? 45_000 : 1_200));
     }
   }
 }

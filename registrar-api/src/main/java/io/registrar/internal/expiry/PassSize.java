@@ -1,0 +1,49 @@
+package io.registrar.internal.expiry;
+
+import io.registrar.spi.BatchSize;
+
+/**
+ * How many records of one kind a pass may remove. It takes twice as many as were written during the
+ * last pass, so that it keeps up with any load. A backlog makes passes grow too, but only so far
+ * that no caller waits long behind one.
+ *
+ * @param recordsPerRemoval from 1 to 500; it never grows in a term
+ * @param removals from 1 to 32; above 1 only while passes advance and leave records to read or
+ *     remove
+ */
+record PassSize(int recordsPerRemoval, int removals) {
+  private static final int MOST_RECORDS_PER_REMOVAL = 500;
+  private static final int MOST_REMOVALS = 32;
+  private static final int BYTES_OF_LONGEST_KEY = 600;
+
+  static PassSize fitting(BatchSize usual) {
+    long records = Math.min(usual.keys(), usual.bytes() / BYTES_OF_LONGEST_KEY);
+    return new PassSize((int) Math.max(1, Math.min(MOST_RECORDS_PER_REMOVAL, records)), 1);
+  }
+
+  PassSize withBacklog() {
+    return new PassSize(recordsPerRemoval, Math.min(4 * removals, MOST_REMOVALS));
+  }
+
+  PassSize withoutBacklog() {
+    return new PassSize(recordsPerRemoval, 1);
+  }
+
+  /** A storage may refuse a batch within its stated limits. */
+  PassSize afterRefusalOf(int records) {
+    return new PassSize(Math.min(recordsPerRemoval, records / 2), removals);
+  }
+
+  boolean hasBacklog() {
+    return removals > 1;
+  }
+
+  int records(int arrivedRecords) {
+    return Math.max(recordsPerRemoval * removals, 2 * arrivedRecords);
+  }
+
+  /** For records that take one place each in the writer's queue, most of which callers need. */
+  int singleRecords(int arrivedRecords, int queuePlaces) {
+    return Math.max(Math.max(1, Math.min(recordsPerRemoval, queuePlaces / 4)), 2 * arrivedRecords);
+  }
+}

@@ -1,0 +1,53 @@
+package io.registrar.internal.expiry;
+
+import java.util.List;
+
+/**
+ * The latest time at which a dead worker's lease goes, as this package's Javadoc derives it. Its
+ * inputs are what the simulation has seen, and not what the library has measured. Times are
+ * milliseconds for which masters have led.
+ */
+final class LeaseDeadline {
+  private final long grace;
+  private final long threshold;
+  private final long leasesPerRound;
+  private long graceBegun;
+  private long longestWait;
+  private long longestRound;
+  private long mostDead;
+
+  LeaseDeadline(SimulatedWorkers workers, long leasesPerRound) {
+    grace = workers.type.grace().toMillis();
+    threshold = workers.line();
+    this.leasesPerRound = leasesPerRound;
+  }
+
+  /** A term begins then, or a stall ends. */
+  void graceBegins(long at) {
+    graceBegun = Math.max(graceBegun, at);
+  }
+
+  void roundTook(long millis, long longestWaitInQueue) {
+    longestRound = Math.max(longestRound, millis);
+    longestWait = longestWaitInQueue > threshold ? longestWaitInQueue : 0;
+  }
+
+  void requireMet(List<ExpiryOracle.Write> dead, long led) {
+    mostDead = dead.isEmpty() ? 0 : Math.max(mostDead, dead.size());
+    for (ExpiryOracle.Write renewal : dead) {
+      if (led > of(renewal)) {
+        throw new AssertionError(
+            "rule 6: " + renewal + " has outlasted " + of(renewal) + " ms led");
+      }
+    }
+  }
+
+  private long of(ExpiryOracle.Write renewal) {
+    long removable =
+        Math.max(
+            renewal.led() + renewal.retention() + Math.max(4_000, 16 * longestWait),
+            graceBegun + grace);
+    long rounds = (mostDead + leasesPerRound - 1) / leasesPerRound;
+    return removable + longestRound + rounds * (1_000 + 3 * longestRound);
+  }
+}
