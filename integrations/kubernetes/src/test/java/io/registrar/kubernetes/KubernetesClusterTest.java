@@ -70,10 +70,18 @@ class KubernetesClusterTest {
         kubectl wait serviceaccount/default --for=create
         """);
     follow("image");
+    defineCertificateFunctions();
     follow("secrets");
     Fleet.createPod(cluster);
     fleet = new Fleet(cluster, 1);
     fleet.start();
+  }
+
+  /** The page has its reader paste these from the page on security. */
+  private void defineCertificateFunctions() throws Exception {
+    String text = Files.readString(cluster.archive().resolve("docs/security.md"));
+    cluster.type(
+        text.substring(text.indexOf("authority() {"), text.indexOf("authority log-authority")));
   }
 
   private void start() throws Exception {
