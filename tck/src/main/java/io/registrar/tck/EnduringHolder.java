@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class EnduringHolder {
   private final Storage storage;
   private final Duration timeout;
-  private final ReportedOutcomes told;
+  private final ReportedOutcomes outcomes;
   private final BiConsumer<Integer, Outcome> listener;
   private @Nullable StorageSession session;
   private int last;
@@ -34,11 +34,11 @@ final class EnduringHolder {
   EnduringHolder(
       Storage storage,
       Duration timeout,
-      ReportedOutcomes told,
+      ReportedOutcomes outcomes,
       BiConsumer<Integer, Outcome> listener) {
     this.storage = storage;
     this.timeout = timeout;
-    this.told = told;
+    this.outcomes = outcomes;
     this.listener = listener;
   }
 
@@ -68,9 +68,9 @@ final class EnduringHolder {
   private Outcome commit(StorageSession held, int n) throws StorageException {
     try {
       long version = held.commit(ReportedOutcomes.batch(n), timeout);
-      if (version != told.nextVersion()) {
+      if (version != outcomes.nextVersion()) {
         throw new AssertionError(
-            "batch " + n + " became version " + version + " instead of " + told.nextVersion());
+            "batch " + n + " became version " + version + " instead of " + outcomes.nextVersion());
       }
       return Outcome.COMMITTED;
     } catch (UnavailableException e) {
@@ -86,7 +86,7 @@ final class EnduringHolder {
       StorageSession taken = storage.acquire("enduring", Floor.NONE, timeout);
       allow(RegistryContents.drain(taken.snapshot()), "at the fence of the next session");
       // A commit missing from the acquire's snapshot can never take effect.
-      told.inDoubt().ifPresent(n -> tell(n, Outcome.NO_EFFECT));
+      outcomes.inDoubt().ifPresent(n -> tell(n, Outcome.NO_EFFECT));
       session = taken;
       return taken;
     } catch (UnavailableException | ClosedException needsAnOpening) {
@@ -106,11 +106,11 @@ final class EnduringHolder {
   }
 
   private void allow(RegistryContents seen, String when) {
-    told.mustAllow(seen, when).ifPresent(n -> tell(n, Outcome.COMMITTED));
+    outcomes.mustAllow(seen, when).ifPresent(n -> tell(n, Outcome.COMMITTED));
   }
 
   private void tell(int n, Outcome outcome) {
-    told.told(n, outcome);
+    outcomes.record(n, outcome);
     listener.accept(n, outcome);
   }
 }

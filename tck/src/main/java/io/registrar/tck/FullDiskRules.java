@@ -38,29 +38,29 @@ interface FullDiskRules extends RuleGroup {
     Path asClosed = underTest().directory("disk");
     try (SmallDisk disk = SmallDisk.mount(asClosed, bytes)) {
       StorageTarget target = underTest().targetIn(disk.directory());
-      ReportedOutcomes told = new ReportedOutcomes();
+      ReportedOutcomes outcomes = new ReportedOutcomes();
       try (ChildJvm child = underTest().child(EnduringProcess.class, target)) {
-        endure(child, told, "try 30");
+        endure(child, outcomes, "try 30");
         disk.fillUntilFree(0);
-        Outcome refusal = endure(child, told, "until-one-fails");
+        Outcome refusal = endure(child, outcomes, "until-one-fails");
         Assertions.assertNotEquals(Outcome.COMMITTED, refusal, "a commit on a full disk");
-        endure(child, told, "try " + TRIES);
+        endure(child, outcomes, "try " + TRIES);
         disk.makeRoom();
         disk.fillUntilFree(A_LITTLE_ROOM);
-        endure(child, told, "try " + TRIES);
+        endure(child, outcomes, "try " + TRIES);
         disk.makeRoom();
-        endure(child, told, "try " + TRIES);
+        endure(child, outcomes, "try " + TRIES);
         FileDamage.copyTree(disk.directory(), asKilled);
-        endure(child, told, "close");
+        endure(child, outcomes, "close");
       }
-      mustHold(target, told, "after the storage was closed and opened again");
+      mustHold(target, outcomes, "after the storage was closed and opened again");
       replaceAllBelow(disk.directory(), asKilled);
-      mustHold(target, told, "after the process had died, and the storage was opened again");
+      mustHold(target, outcomes, "after the process had died, and the storage was opened again");
     }
   }
 
   /** Sends the child a command, and returns the outcome of its last commit. */
-  private static Outcome endure(ChildJvm child, ReportedOutcomes told, String command)
+  private static Outcome endure(ChildJvm child, ReportedOutcomes outcomes, String command)
       throws Exception {
     child.send(command);
     Outcome last = Outcome.COMMITTED;
@@ -75,7 +75,7 @@ interface FullDiskRules extends RuleGroup {
       String[] words = line.split(" ");
       int n = Integer.parseInt(words[1]);
       Outcome outcome = Outcome.valueOf(words[2]);
-      told.told(n, outcome);
+      outcomes.record(n, outcome);
       // A batch in doubt is reported twice; its first outcome is the one that counts.
       last = n > latest ? outcome : last;
       latest = n;
@@ -84,11 +84,11 @@ interface FullDiskRules extends RuleGroup {
     return last;
   }
 
-  private static void mustHold(StorageTarget target, ReportedOutcomes told, String when)
+  private static void mustHold(StorageTarget target, ReportedOutcomes outcomes, String when)
       throws Exception {
     try (Storage storage = target.openSteadily()) {
       StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
-      told.mustAllow(RegistryContents.drain(session.snapshot()), when);
+      outcomes.mustAllow(RegistryContents.drain(session.snapshot()), when);
       RegistryUnderTest.commit(session, Samples.put("works", "again"));
     }
   }

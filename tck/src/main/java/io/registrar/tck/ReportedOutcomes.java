@@ -45,7 +45,7 @@ final class ReportedOutcomes {
   }
 
   /** Records the reported outcome of batch n; called again when an unknown one is resolved. */
-  void told(int n, Outcome outcome) {
+  void record(int n, Outcome outcome) {
     inDoubt = 0;
     switch (outcome) {
       case COMMITTED -> sure = sure.after(batch(n), nextVersion());

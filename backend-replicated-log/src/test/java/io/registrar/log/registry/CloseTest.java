@@ -112,8 +112,8 @@ class CloseTest {
         LogStorage other = alone("other");
         AutoCloseable atLast = () -> diskGoesOn.complete(null)) {
       StorageSession session = EnsembleTest.lead(other);
-      ((RunningMember) one.log()).peers().loop().between(diskGoesOn::join, 0);
-      ((RunningMember) other.log()).peers().loop().between(diskGoesOn::join, 0);
+      ((RunningMember) one.log()).peers().loop().queryBetweenSteps(diskGoesOn::join, 0);
+      ((RunningMember) other.log()).peers().loop().queryBetweenSteps(diskGoesOn::join, 0);
       waiting(() -> EnsembleTest.put(session, "a", "1"));
       FutureTask<Long> replica = new FutureTask<>(() -> nanosOf(one.log()::close));
       new Thread(replica, "closes").start();

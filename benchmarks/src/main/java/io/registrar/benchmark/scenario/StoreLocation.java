@@ -93,7 +93,8 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
   }
 
   /**
-   * Only the front door has crash detection. It keeps a witness, so each process has a directory.
+   * Only {@code LeaderElector.on} offers crash detection. It keeps a witness, so each process has a
+   * directory.
    */
   LeaderElector elector(LeaderListener listener, String crashDetection) throws IOException {
     return LeaderElector.on(provider, Files.createTempDirectory(directory, "master"), options)

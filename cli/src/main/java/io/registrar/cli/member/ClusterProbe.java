@@ -38,8 +38,8 @@ final class ClusterProbe {
   }
 
   /**
-   * Answers come at different moments, so a failover or a move may look like a split. Only one that
-   * lasts is returned.
+   * Answers come at different moments, so a failover or a move may look like a split. This asks
+   * twice more before it reports one.
    */
   Cluster probe(List<URI> given) throws InterruptedException {
     Cluster cluster = new Cluster(ask(given));

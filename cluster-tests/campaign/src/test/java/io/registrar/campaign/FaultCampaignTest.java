@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The fault campaign on each storage; {@code docs/testing.md} describes it and its properties. */
+/**
+ * The fault campaign on each storage; {@code docs/fault-campaign.md} describes it and its
+ * properties.
+ */
 @Tag("full")
 class FaultCampaignTest {
   private static final String MUTANT = System.getProperty("campaign.mutant", "");

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Keyed writes at full rate, in terms that are shorter than the retention and have no other
- * machine's clock; {@code docs/fault-campaign.md} describes the properties.
+ * machine's clock; {@code docs/fault-campaign.md} has the command.
  */
 @Tag("full")
 class ReceiptsLevelOffTest {

@@ -75,13 +75,15 @@ final class FenceCheck {
   }
 
   private void fencedByAnAcquire() {
-    TreeMap<Long, Long> successors = new TreeMap<>(); // by epoch, the first start of it or a later
+    // For each epoch, when the earliest acquire of that or a higher epoch began.
+    TreeMap<Long, Long> successors = new TreeMap<>();
     long first = Call.NEVER;
     for (Call.Acquired acquired : byEpoch.descendingMap().values()) {
       first = Math.min(first, acquired.invoked());
       successors.put(acquired.epoch(), first);
     }
-    TreeMap<Long, Long> failures = new TreeMap<>(); // by end, the first start of it or a later
+    // For each end of a failed acquire, when the earliest one that failed then or later began.
+    TreeMap<Long, Long> failures = new TreeMap<>();
     history
         .of(Call.AcquireFailed.class)
         .forEach(f -> failures.merge(f.completed(), f.invoked(), Math::min));

@@ -34,7 +34,7 @@ record WatchEvents(OutputStream out) {
     out.flush();
   }
 
-  /** Its id keeps the position of a client fresh whose kind of record seldom changes. */
+  /** Carries the position, so that a client whose kind of record seldom changes can resume. */
   void heartbeat(WatchPosition at, long ageMillis) throws IOException {
     write("heartbeat", object().put("ageMillis", ageMillis) + "\nid: " + at);
     out.flush();

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
 /**
- * Reads the server's clock if either end of the connection sees two machines. A pooler hides that
- * from the end beside which it runs. Thread-safe.
+ * Reads the server's clock if either end of the connection sees two machines. A pooler makes the
+ * connection look local on its own machine, so both ends are checked. Thread-safe.
  */
 final class ServerClock {
   private final Map<PGConnection, Route> seenByClient =

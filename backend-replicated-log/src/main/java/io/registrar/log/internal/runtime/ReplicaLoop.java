@@ -177,7 +177,8 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   /** Runs a query on the replica's thread between two steps, so it sees a consistent state. */
-  public <T> Optional<T> between(Supplier<T> reading, long nanos) throws InterruptedException {
+  public <T> Optional<T> queryBetweenSteps(Supplier<T> reading, long nanos)
+      throws InterruptedException {
     CompletableFuture<T> result = new CompletableFuture<>();
     mailbox.put(() -> result.complete(reading.get()));
     try {
@@ -196,7 +197,7 @@ public final class ReplicaLoop implements AutoCloseable {
 
   /** The last observed position of each voter and learner. */
   public Optional<Map<Member, Position>> peers(long nanos) throws InterruptedException {
-    return between(driver::peers, nanos);
+    return queryBetweenSteps(driver::peers, nanos);
   }
 
   /** Sends a best-effort note outside the protocol. Members of other ensembles ignore it. */

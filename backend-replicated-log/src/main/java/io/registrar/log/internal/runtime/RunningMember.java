@@ -76,7 +76,7 @@ public final class RunningMember implements LogMember {
   @Override
   public <T> Optional<T> captureState(Function<LogBase, T> capture, long nanos)
       throws InterruptedException {
-    return loop.between(() -> loop.base().filter(applier::hasReached).map(capture), nanos)
+    return loop.queryBetweenSteps(() -> loop.base().filter(applier::hasReached).map(capture), nanos)
         .flatMap(captured -> captured);
   }
 

@@ -77,7 +77,7 @@ class FailedSyncTest {
         ReplicaLoop loop =
             TestReplicas.start(
                 TestReplicas.setup(SELF, List.of(SELF), store, new NoPeers()), listener)) {
-      loop.between(
+      loop.queryBetweenSteps(
           () -> {
             throw new OutOfMemoryError("Java heap space");
           },

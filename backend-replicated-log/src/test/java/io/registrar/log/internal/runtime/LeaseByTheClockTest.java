@@ -47,7 +47,7 @@ class LeaseByTheClockTest implements WatchedStore.Watch {
     ReplicaLoop leader = startAll();
     RequestId lease = leader.campaign(CALL).orElseThrow();
 
-    leader.between(released::join, 0);
+    leader.queryBetweenSteps(released::join, 0);
     members.get(1).campaign(CALL).orElseThrow();
 
     assertThat(leader.leaseNanosLeft(lease)).isZero();

@@ -57,7 +57,7 @@ class HostilePeersTest {
     log = new LogCapture("");
   }
 
-  /** Nothing is noticed as silent, so that a frame that is missing has another cause. */
+  /** Disables the idle timeout, so that it cannot be the cause of a missing frame. */
   private static TestPeer start(int id) throws IOException {
     NetworkTiming timing =
         new NetworkTiming(
