@@ -54,15 +54,15 @@ final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, 
     if (gate.getIfAvailable() != null && elector instanceof StarterHooks staged) {
       staged.markEnding();
     }
-    ClosingListener closing = context.getBean(ClosingListener.class);
-    closing.deferInterrupt();
+    var closing = context.getBeanProvider(ClosingListener.class);
+    closing.ifAvailable(ClosingListener::deferInterrupt);
     gate.ifAvailable(WriteGate::closeAndDrain);
     elector.standDown(); // on this thread, so that it refuses a caller inside an operation
     if (isCalledByListener(elector)) {
       // The other listeners still need their beans. The term gives up on this one after its limit.
       onOwnThread(elector::standDown).join();
     }
-    closing.deferInterrupt();
+    closing.ifAvailable(ClosingListener::deferInterrupt);
     gate.ifAvailable(WriteGate::linger);
   }
 

@@ -1,6 +1,6 @@
 /**
- * Removes the records whose time is up, among them the receipts of requests. {@link Stalls}
- * measures, {@link Expirer} acts, and the parts that are named below decide.
+ * Removes the records whose time is up, among them the receipts of requests. {@code Stalls}
+ * measures, {@code Expirer} acts, and the parts that are named below decide.
  *
  * <p>A <em>lease</em> is a record of a type with a retention R and a grace G. The type's
  * <em>threshold</em> T is a quarter of the shorter of the two, and at least a second. Expiry works
@@ -15,22 +15,22 @@
  * <ol>
  *   <li><b>A lease is due only once its stamp is R old</b> ({@code TimeEvidence}), so a renewal may
  *       be late by 3 T. The writer checks the stamp, the grace and the extension again as it
- *       removes ({@link Removal}), so a renewal that is ahead in the queue wins.
- *   <li><b>While nobody leads</b>, nobody removes. A term removes no lease for its first G ({@link
+ *       removes ({@code Removal}), so a renewal that is ahead in the queue wins.
+ *   <li><b>While nobody leads</b>, nobody removes. A term removes no lease for its first G ({@code
  *       Grace}), and none once it turns requests away.
  *   <li><b>If writes wait</b> for a paused process or for one operation, commit or callback, a wait
  *       of up to T fits into the margin of step 1. A longer one is a <em>stall</em>, and G begins
  *       anew at its end.
- *   <li><b>If writes fail</b>, those times add up, and fade while writes work ({@link FailureSum}).
+ *   <li><b>If writes fail</b>, those times add up, and fade while writes work ({@code FailureSum}).
  *       A sum below T fits into the margin. A sum of T is a stall, which ends with the next commit.
  *   <li><b>If operations wait in the queue</b> for longer than T, the retention is extended by 16
- *       times that wait ({@link QueueExtension}). A renewal may have to wait for others on the
+ *       times that wait ({@code QueueExtension}). A renewal may have to wait for others on the
  *       application's request thread, each of which waits in the queue, and this covers 16 such
  *       waits. <b>This step is no proof:</b> the extension ends one T after the last long wait, and
  *       a renewal that is then still held up outside the registrar can come too late.
  *   <li><b>Expiry's own work</b> starts no further pass once its round has spent the lowest T of
  *       all types on removals. It pauses after each round, at most for as long as it has worked
- *       ({@link RoundWork}). Renewals catch up meanwhile.
+ *       ({@code RoundWork}). Renewals catch up meanwhile.
  * </ol>
  *
  * <h2>When a dead worker's lease goes, at the latest</h2>
@@ -44,7 +44,7 @@
  * it is the longest wait since it was last 0. D is the longest round, which without a backlog is
  * one wait in the queue and one commit. N is the number of rounds that this lease and the older due
  * ones of its type need. A round has room for 500 leases or more, unless the storage or the queue
- * is small ({@link PassSize}), so N is 1 unless more have died at once. A new term first reads all
+ * is small ({@code PassSize}), so N is 1 unless more have died at once. A new term first reads all
  * leases, 20,000 in each pass, and those rounds count too.
  *
  * <p>R is the true time if another machine's clock has vouched for the stamp. Otherwise it counts
