@@ -8,11 +8,19 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonKey;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.databind.util.StdConverter;
 import io.registrar.CapturedLog;
 import io.registrar.internal.LostFields;
 import io.registrar.spi.StoredRecord;
@@ -29,7 +37,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +129,100 @@ class MisreadKeysTest {
     var module = new SimpleModule("padded").addKeySerializer(Integer.class, new Padded());
     assertThat(lost(CODEC.withModules(module), json("'ints':{'07':1}"))).isEmpty();
     assertThat(lost(CODEC, json("'padded':{'07':1}"))).isEmpty();
+  }
+
+  @JsonSerialize(keyUsing = Padded.class)
+  static final class PaddedMap extends TreeMap<Integer, Integer> {}
+
+  static final class ToPadded extends StdConverter<Map<Integer, Integer>, PaddedMap> {
+    @Override
+    public PaddedMap convert(Map<Integer, Integer> plain) {
+      PaddedMap padded = new PaddedMap();
+      padded.putAll(plain);
+      return padded;
+    }
+  }
+
+  record Hours(Map<Integer, Integer> hours) {}
+
+  static final class ToPaddedHours extends StdConverter<Hours, Map<String, PaddedMap>> {
+    @Override
+    public Map<String, PaddedMap> convert(Hours plain) {
+      return Map.of("hours", new ToPadded().convert(plain.hours()));
+    }
+  }
+
+  @Test
+  void keysOfAMapThatTheEmbedderWritesAreNotNoted() {
+    record Wrapper(Map<Integer, Integer> plain) {
+      @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+      Wrapper {}
+
+      @JsonValue
+      PaddedMap written() {
+        return new ToPadded().convert(plain);
+      }
+    }
+    record Forms(
+        @JsonSerialize(converter = ToPadded.class) Map<Integer, Integer> converted,
+        @JsonSerialize(contentConverter = ToPadded.class) List<Map<Integer, Integer>> elements,
+        List<PaddedMap> subclass,
+        Wrapper wrapper,
+        Hours byModule) {}
+    var module =
+        new SimpleModule("hours")
+            .addSerializer(Hours.class, new StdDelegatingSerializer(new ToPaddedHours()));
+    JsonCodec<Forms> codec = JsonCodec.of(Forms.class).withModules(module);
+    Map<Integer, Integer> map = Map.of(7, 1);
+    var forms =
+        new Forms(
+            map,
+            List.of(map),
+            List.of(new ToPadded().convert(map)),
+            new Wrapper(map),
+            new Hours(map));
+
+    assertThat(lost(codec, codec.encode(forms, null))).isEmpty();
+  }
+
+  @Test
+  void aFormThatLeavesTheKeysAloneHidesNoLoss() {
+    record Wrapper(@JsonValue Map<State, Integer> plain) {
+      @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+      Wrapper {}
+    }
+    record Forms(
+        @JsonSerialize(contentUsing = ToStringSerializer.class) Map<State, String> texts,
+        Wrapper wrapper) {}
+    JsonCodec<Forms> codec = JsonCodec.of(Forms.class);
+
+    assertThat(lost(codec, json("'texts':{'PAUSED':'a'}"))).containsExactly("texts");
+    assertThat(lost(codec, json("'wrapper':{'PAUSED':1}"))).hasSize(1);
+  }
+
+  @Test
+  void laterReadsBuildNoSerializer() {
+    AtomicInteger built = new AtomicInteger();
+    var counting =
+        new BeanSerializerModifier() {
+          @Override
+          public JsonSerializer<?> modifyKeySerializer(
+              SerializationConfig config,
+              JavaType type,
+              BeanDescription bean,
+              JsonSerializer<?> usual) {
+            built.incrementAndGet();
+            return usual;
+          }
+        };
+    JsonCodec<Maps> codec =
+        CODEC.withModules(new SimpleModule("counting").setSerializerModifier(counting));
+    byte[] stored = json("'states':{'STARTED':1}");
+    codec.decode(stored);
+    int atFirst = built.get();
+
+    assertThat(lost(codec, stored)).containsExactly("states");
+    assertThat(built).hasValue(atFirst);
   }
 
   @Test

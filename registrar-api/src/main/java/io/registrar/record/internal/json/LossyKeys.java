@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.deser.ContextualKeyDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StdKeyDeserializer;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
@@ -27,12 +26,17 @@ final class LossyKeys extends KeyDeserializer implements ContextualKeyDeserializ
   private final KeyDeserializer usual;
   private final JavaType type;
   private final ObjectMapper mapper;
-  private final String field;
+  private final @Nullable BeanProperty field;
 
   /** The names that an enum's constants are known to be written under: at most one for each. */
   private final Set<String> namesOfConstants = ConcurrentHashMap.newKeySet();
 
-  private LossyKeys(KeyDeserializer usual, JavaType type, ObjectMapper mapper, String field) {
+  // Both are costly to find and seldom needed. Threads that race find the same.
+  private volatile @Nullable JsonSerializer<Object> keyWriter;
+  private volatile @Nullable Boolean ownForm;
+
+  private LossyKeys(
+      KeyDeserializer usual, JavaType type, ObjectMapper mapper, @Nullable BeanProperty field) {
     this.usual = usual;
     this.type = type;
     this.mapper = mapper;
@@ -48,29 +52,27 @@ final class LossyKeys extends KeyDeserializer implements ContextualKeyDeserializ
     boolean jacksons =
         reader.startsWith("com.fasterxml.")
             && (usual instanceof StdKeyDeserializer || reader.contains(".jsr310."));
-    return converted && jacksons ? new LossyKeys(usual, type, mapper, "(the value)") : usual;
+    return converted && jacksons ? new LossyKeys(usual, type, mapper, null) : usual;
   }
 
   @Override
   public KeyDeserializer createContextual(
       DeserializationContext context, @Nullable BeanProperty property) {
-    if (property == null) {
-      return this;
-    }
-    JsonSerialize form = property.getAnnotation(JsonSerialize.class);
-    boolean hasOwnForm =
-        form != null
-            && (form.keyUsing() != JsonSerializer.None.class
-                || form.using() != JsonSerializer.None.class);
-    return hasOwnForm ? usual : new LossyKeys(usual, type, mapper, property.getName());
+    return property == null ? this : new LossyKeys(usual, type, mapper, property);
   }
 
   @Override
   public @Nullable Object deserializeKey(String stored, DeserializationContext context)
       throws IOException {
     Object key = usual.deserializeKey(stored, context);
-    if (key == null || !keepsItsName(key, stored)) {
-      LostFields.add(field);
+    if (Boolean.TRUE.equals(ownForm) || (key != null && keepsItsName(key, stored))) {
+      return key;
+    }
+    if (ownForm == null) {
+      ownForm = field != null && OwnKeyForms.cover(field, type, mapper);
+    }
+    if (!ownForm) {
+      LostFields.add(field == null ? "(the value)" : field.getName());
     }
     return key;
   }
@@ -94,7 +96,12 @@ final class LossyKeys extends KeyDeserializer implements ContextualKeyDeserializ
     SerializerProvider serializers = mapper.getSerializerProviderInstance();
     try (TokenBuffer written = new TokenBuffer(mapper, false)) {
       written.writeStartObject();
-      serializers.findKeySerializer(type, null).serialize(key, written, serializers);
+      JsonSerializer<Object> writer = keyWriter;
+      if (writer == null) {
+        writer = serializers.findKeySerializer(type, null);
+        keyWriter = writer;
+      }
+      writer.serialize(key, written, serializers);
       try (JsonParser json = written.asParserOnFirstToken()) {
         return stored.equals(json.nextFieldName());
       }
