@@ -122,10 +122,9 @@ public final class FaultEnumeration {
         .toList();
   }
 
-  /** Those trials only wait for a lease, so they take no lane. */
   private void reachMinimumBeside(List<LateLeaseTrial> late, TrialPlan plan) throws Exception {
     List<Future<?>> running = new ArrayList<>();
-    late.forEach(trial -> running.add(threads.submit(() -> trials.attempt(trial))));
+    late.forEach(trial -> running.add(lanes.start(() -> trials.attempt(trial))));
     try {
       reachMinimum(plan);
     } finally {

@@ -10,14 +10,33 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Runs several trials at a time, until one has failed. */
-record Lanes(ExecutorService threads, Trials trials) {
+record Lanes(ExecutorService threads, Trials trials, Semaphore free) {
   /** Most of a trial is waiting. Each has two storages open. */
   private static final int LANES = 8;
+
+  Lanes(ExecutorService threads, Trials trials) {
+    this(threads, trials, new Semaphore(LANES, true));
+  }
+
+  /** Starts a trial beside those of {@link #run}. It takes a lane, as engines limit connections. */
+  Future<?> start(Runnable trial) {
+    free.acquireUninterruptibly();
+    return threads.submit(() -> runAndRelease(trial));
+  }
+
+  private void runAndRelease(Runnable trial) {
+    try {
+      trial.run();
+    } finally {
+      free.release();
+    }
+  }
 
   /** Tries them in about this order, as long as more are wanted. */
   void run(List<Combination> order, BooleanSupplier wanted, Consumer<Combination> trial)
@@ -94,7 +113,8 @@ record Lanes(ExecutorService threads, Trials trials) {
       if (next == null) {
         return true;
       }
-      trial.accept(next);
+      free.acquireUninterruptibly();
+      runAndRelease(() -> trial.accept(next));
     }
     return false;
   }
