@@ -42,6 +42,24 @@ class MachineNamesTest {
   }
 
   @Test
+  void anAgentThatAnEarlierReleaseLeftOnADownMachineStays() {
+    Unavailability when = new Unavailability(Instant.EPOCH, Optional.empty());
+    register("e", "e");
+    register("moving", "elsewhere");
+    master.store(
+        Machine.TYPE, new Machine(MachineId.named("e\r"), Machine.Mode.DOWN, "default", 0, when));
+    try {
+      assertThat(register("e", "e").status()).isEqualTo(200);
+      granted("POST", "/agents/e/reachable", "");
+      assertThat(register("moving", "e").status()).isEqualTo(403);
+      granted("POST", "/agents/e/unreachable", "");
+      assertThat(register("e", "e").status()).isEqualTo(403);
+    } finally {
+      granted("POST", "/machine/up", "[{'hostname':'e'}]");
+    }
+  }
+
+  @Test
   void anAgentThatIsStoredWithWhiteSpaceIsFound() {
     master.store(Agent.TYPE, Agent.registered("c", new AgentInfo("c\r", 1, Map.of(), Map.of())));
     assertThat(master.get("/agents?machine=c").json().get("agents")).hasSize(1);

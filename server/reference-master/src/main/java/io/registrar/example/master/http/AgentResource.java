@@ -75,7 +75,7 @@ final class AgentResource implements Resource {
       Registrar registrar, String id, AgentBody body, Principal principal) {
     Operation<RegisterAgent.Result> registration =
         DownMachines.unlessDown(
-            body.info().hostname(), new RegisterAgent(id, body.info(), unknownAgents));
+            id, body.info().hostname(), new RegisterAgent(id, body.info(), unknownAgents));
     return agentReregistration.register(
         id, body.withPreconditions(registrar.registry(), id, registration), principal);
   }
@@ -110,7 +110,8 @@ final class AgentResource implements Resource {
     return body.withPreconditions(
         changes.now(),
         id,
-        DownMachines.unlessDown(body.info().hostname(), new MarkAgentReachable(id, body.info())));
+        DownMachines.unlessDown(
+            id, body.info().hostname(), new MarkAgentReachable(id, body.info())));
   }
 
   /** Admits a new agent, even if unknown agents may not register themselves. */

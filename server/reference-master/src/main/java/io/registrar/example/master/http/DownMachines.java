@@ -64,10 +64,10 @@ final class DownMachines {
   }
 
   /** Wraps a registration so that it is refused if the host is down under a padded name. */
-  static <R> Operation<R> unlessDown(String host, Operation<R> registration) {
+  static <R> Operation<R> unlessDown(String id, String host, Operation<R> registration) {
     return edit -> {
       for (Machine machine : edit.lookUp(MachineNames.PADDED, MachineNames.of(host))) {
-        if (machine.mode() == Machine.Mode.DOWN) {
+        if (machine.mode() == Machine.Mode.DOWN && !isRegisteredOn(edit, id, host)) {
           throw new Refusal(
               Refusal.Cause.FORBIDDEN,
               "the machine '"
@@ -77,5 +77,13 @@ final class DownMachines {
       }
       return registration.perform(edit);
     };
+  }
+
+  /** Releases up to 1.4 left such an agent at work, and an upgrade must not turn it away. */
+  private static boolean isRegisteredOn(RegistryEdit edit, String id, String host) throws Refusal {
+    return edit.get(Agent.TYPE, id)
+        .filter(agent -> agent.state() == AgentState.REGISTERED)
+        .filter(agent -> MachineNames.of(agent.hostname()).equals(MachineNames.of(host)))
+        .isPresent();
   }
 }

@@ -27,6 +27,6 @@ record ReturnAgent(String id) implements Operation<Agent> {
                         "the agent '" + id + "' is not in the registry; it must register first"));
     String host = MachineNames.strip(known.hostname());
     AgentInfo info = new AgentInfo(host, known.port(), known.attributes(), known.resources());
-    return DownMachines.unlessDown(host, new MarkAgentReachable(id, info)).perform(edit);
+    return DownMachines.unlessDown(id, host, new MarkAgentReachable(id, info)).perform(edit);
   }
 }
