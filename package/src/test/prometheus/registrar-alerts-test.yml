@@ -273,6 +273,27 @@ tests:
       - {series: 'up{job="mended", instance="web"}', values: '1x20'}
       - {series: 'master_elected{job="mended", instance="web"}', values: '0x20'}
       - {series: 'master_never_leads{job="mended", instance="web"}', values: '0x8 1x11'}
+      # The upgrade that brings the gauge renames a web instance.
+      - {series: 'up{job="renamed", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="renamed", instance="a"}', values: '1x20'}
+      - {series: 'master_never_leads{job="renamed", instance="a"}', values: '0x20'}
+      - {series: 'up{job="renamed", instance="old"}', values: '1x11 stale'}
+      - {series: 'master_elected{job="renamed", instance="old"}', values: '0x11 stale'}
+      - {series: 'up{job="renamed", instance="web"}', values: '_x4 1x16'}
+      - {series: 'master_elected{job="renamed", instance="web"}', values: '_x4 0x16'}
+      - {series: 'master_never_leads{job="renamed", instance="web"}', values: '_x4 1x16'}
+      # Throughout a rollout, one web instance or another is still starting.
+      - {series: 'up{job="starting", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="starting", instance="a"}', values: '1x20'}
+      - {series: 'up{job="starting", instance="web1"}', values: '_x13 0x3 1x3'}
+      - {series: 'master_elected{job="starting", instance="web1"}', values: '_x17 0x3'}
+      - {series: 'master_never_leads{job="starting", instance="web1"}', values: '_x17 1x3'}
+      - {series: 'up{job="starting", instance="web2"}', values: '_x17 0x3'}
+      # Where all may lead, a standby counts however briefly it was there.
+      - {series: 'up{job="brief", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="brief", instance="a"}', values: '1x20'}
+      - {series: 'up{job="brief", instance="b"}', values: '1x3 stale'}
+      - {series: 'master_elected{job="brief", instance="b"}', values: '0x3 stale'}
       # The only worker overlapped with its predecessor.
       - {series: 'up{job="rolled", instance="a"}', values: '_x7 1x13'}
       - {series: 'master_elected{job="rolled", instance="a"}', values: '_x7 0 0 1x11'}
@@ -289,6 +310,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: lost}
             exp_annotations: {summary: "No standby of lost could take over. Do not stop the leader; 'registrar status' says why."}
+          - exp_labels: {severity: critical, job: brief}
+            exp_annotations: {summary: "No standby of brief could take over. Do not stop the leader; 'registrar status' says why."}
           - exp_labels: {severity: critical, job: down}
             exp_annotations: {summary: "No standby of down could take over. Do not stop the leader; 'registrar status' says why."}
 

@@ -27,14 +27,16 @@ groups:
 
       - alert: RegistrarNoStandby
         # A standby of a release without these gauges counts as able. The part after "and" spares a leader that is meant
-        # to have no standby. It counts the targets that may lead: first those of now, then those of the last day, which
-        # service discovery may have dropped. The offset leaves out the overlap of a rollout, and the last line a
-        # target that has since said that it never leads.
+        # to have no standby. Its first term remembers any second target for a day, since service discovery may drop it.
+        # A job with instances that never lead counts only the others: those of now, or those of the last day. A dropped
+        # standby without the gauge may have been of either kind, and is left out. The offsets leave out a rollout.
         expr: (max by (job) (master_elected) == 1
             unless on (job) (master_elected == 0 unless on (job, instance) (master_in_order == 0 or master_never_leads == 1)))
           and on (job) (
-            count by (job) (up unless on (job, instance) last_over_time(master_never_leads[1w]) == 1) > 1
-            or (max_over_time((count by (job) (up == 1 and up offset 5m == 1 unless on (job, instance) master_never_leads == 1))[1d:5m]) > 1
+            (max_over_time((count by (job) (up))[1d:1m]) > 1 unless on (job) last_over_time(master_never_leads[1w]) == 1)
+            or count by (job) (up and up offset 5m unless on (job, instance) last_over_time(master_never_leads[1w]) == 1) > 1
+            or (max_over_time((count by (job) (up == 1 and up offset 5m == 1
+                  unless on (job, instance) (master_elected == 0 unless on (job, instance) master_never_leads == 0)))[1d:5m]) > 1
               and count by (job) (present_over_time(up[1d]) unless on (job, instance) last_over_time(master_never_leads[1w]) == 1) > 1))
         for: 5m
         labels: {severity: critical}
