@@ -20,6 +20,9 @@ public final class StreamedBody extends OutputStream {
   private static final Logger LOG = LoggerFactory.getLogger(StreamedBody.class);
   private static final int HELD_BYTES = 64 << 10;
 
+  /** Jetty sends a larger write at once, and can then give no {@code Content-Length}. */
+  private static final int PIECE_BYTES = 8_000;
+
   /** Even if each character is escaped, this fits the 16 KiB in which the command looks for it. */
   private static final int LONGEST_REASON = 2_500;
 
@@ -60,17 +63,28 @@ public final class StreamedBody extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
+    if (begun) {
+      pass(bytes, from, length);
+      return;
+    }
     held.write(bytes, from, length);
-    if (begun || held.size() > HELD_BYTES) {
+    if (held.size() > HELD_BYTES) {
       release();
     }
   }
 
   private void release() throws IOException {
     begun = true;
+    byte[] bytes = held.toByteArray();
+    held.reset();
+    for (int from = 0; from < bytes.length; from += PIECE_BYTES) {
+      pass(bytes, from, Math.min(PIECE_BYTES, bytes.length - from));
+    }
+  }
+
+  private void pass(byte[] bytes, int from, int length) throws IOException {
     try {
-      held.writeTo(ctx.outputStream());
-      held.reset();
+      ctx.outputStream().write(bytes, from, length);
     } catch (IOException e) {
       clientGone = true;
       throw e;

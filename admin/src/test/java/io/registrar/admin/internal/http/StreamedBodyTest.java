@@ -77,6 +77,12 @@ class StreamedBodyTest {
   }
 
   @Test
+  void aResponseThatFitsTheServersBufferHasALength() throws IOException {
+    HttpURLConnection answer = get("/whole/500", "identity");
+    assertThat(answer.getContentLength()).isEqualTo(answer.getInputStream().readAllBytes().length);
+  }
+
+  @Test
   void aLateFailureLeavesTheBracketsOpenAndEndsWithItsReason() throws IOException {
     try (Socket socket = new Socket("127.0.0.1", SERVER.port())) {
       socket.getOutputStream().write("GET /broken/5000 HTTP/1.0\r\n\r\n".getBytes(UTF_8));
