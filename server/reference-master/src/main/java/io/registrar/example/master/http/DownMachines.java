@@ -32,12 +32,15 @@ final class DownMachines {
                   ? Set.of()
                   : Set.of(MachineNames.of(agent.hostname())));
 
+  private static final RecordIndex<Agent> ALL =
+      RecordIndex.of(Agent.TYPE, agent -> Set.of(MachineNames.of(agent.hostname())));
+
   private DownMachines() {}
 
   /** Updates the indexes on the calling thread, so that other writes need not wait for that. */
   static Operation<StartMaintenance.Result> takeDown(Registry now, List<MachineId> machines) {
     StartMaintenance.prepare(now);
-    now.lookUp(PADDED, "");
+    now.lookUp(indexFor(machines.stream()), "");
     return edit -> {
       StartMaintenance.Result down = new StartMaintenance(machines).perform(edit);
       List<Agent> removed = new ArrayList<>(down.removed());
@@ -55,12 +58,16 @@ final class DownMachines {
         machines.stream()
             .flatMap(machine -> MachineNames.strip(machine.id()).names().stream())
             .collect(Collectors.toSet());
-    Stream<Agent> agents =
-        machines.stream().map(Machine::id).allMatch(id -> MachineNames.strip(id).equals(id))
-            ? names.stream().flatMap(name -> edit.lookUp(PADDED, name).stream())
-            : edit.all(Agent.TYPE)
-                .filter(agent -> names.contains(MachineNames.of(agent.hostname())));
-    return agents.filter(agent -> agent.state() == AgentState.REGISTERED).toList();
+    RecordIndex<Agent> index = indexFor(machines.stream().map(Machine::id));
+    return names.stream()
+        .flatMap(name -> edit.lookUp(index, name).stream())
+        .filter(agent -> agent.state() == AgentState.REGISTERED)
+        .toList();
+  }
+
+  /** Only a machine with a padded name needs the large index. */
+  private static RecordIndex<Agent> indexFor(Stream<MachineId> machines) {
+    return machines.allMatch(id -> MachineNames.strip(id).equals(id)) ? PADDED : ALL;
   }
 
   /** Wraps a registration so that it is refused if the host is down under a padded name. */

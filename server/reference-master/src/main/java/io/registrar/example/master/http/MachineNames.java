@@ -24,6 +24,10 @@ final class MachineNames {
           machine ->
               strip(machine.id()).equals(machine.id()) ? Set.of() : strip(machine.id()).names());
 
+  /** All machines by their stripped names. Only a request for a padded one builds it. */
+  private static final RecordIndex<Machine> ALL =
+      RecordIndex.of(Machine.TYPE, machine -> strip(machine.id()).names());
+
   private static final char BYTE_ORDER_MARK = 0xFEFF;
 
   private MachineNames() {}
@@ -34,11 +38,11 @@ final class MachineNames {
       return written;
     }
     MachineId id = requireName(written);
-    if (isStored(now, id) || padded(now, id).isEmpty()) {
+    if (isStored(now, id) || lookUp(now, PADDED, id).isEmpty()) {
       return id;
     }
     List<MachineId> matches =
-        now.all(Machine.TYPE).map(Machine::id).filter(it -> strip(it).agreesWith(id)).toList();
+        lookUp(now, ALL, id).stream().distinct().filter(it -> strip(it).agreesWith(id)).toList();
     return matches.size() == 1 ? matches.get(0) : written;
   }
 
@@ -60,16 +64,19 @@ final class MachineNames {
     MachineId id = requireName(written);
     return isStored(now, id)
         ? id
-        : padded(now, id).stream().filter(it -> strip(it).equals(id)).findFirst().orElse(id);
+        : lookUp(now, PADDED, id).stream()
+            .filter(it -> strip(it).equals(id))
+            .findFirst()
+            .orElse(id);
   }
 
   private static boolean isStored(Registry now, MachineId id) {
     return JsonBody.valid(() -> now.get(Machine.TYPE, id.text())).isPresent();
   }
 
-  private static List<MachineId> padded(Registry now, MachineId id) {
+  private static List<MachineId> lookUp(Registry now, RecordIndex<Machine> index, MachineId id) {
     return id.names().stream()
-        .flatMap(name -> now.lookUp(PADDED, name).stream())
+        .flatMap(name -> now.lookUp(index, name).stream())
         .map(Machine::id)
         .toList();
   }
