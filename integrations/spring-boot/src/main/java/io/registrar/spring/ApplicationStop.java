@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
@@ -37,7 +38,7 @@ final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, 
   /** In the default phase. A run may end only when Spring goes on, so this waits for none. */
   static void begin(ApplicationContext context, LeaderElector elector) {
     if (isCalledByListener(elector)) {
-      context.getBean(ClosingListener.class).begin();
+      context.getBean(ClosingListener.class).begin((ConfigurableApplicationContext) context);
     }
     ApplicationStop locks = context.getBeanProvider(ApplicationStop.class).getIfAvailable();
     if (locks == null || !locks.stopGranting.getAsBoolean()) {

@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionEvaluationRepor
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -22,8 +23,11 @@ final class BackOffAutoConfiguration {
 
   /** A post-processor speaks before the start can fail for lack of one of the starter's beans. */
   @Bean
-  static BeanFactoryPostProcessor registrarBackOffWarning(Environment settings) {
+  static BeanFactoryPostProcessor registrarBackOffWarning() {
     return beans -> {
+      // A search by type, as for a parameter, would create factory beans before Spring can inject.
+      Environment settings =
+          beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
       String storage =
           Binder.get(settings).bind("registrar.storage", String.class).orElseGet(() -> "");
       boolean excluded =

@@ -11,16 +11,11 @@ import org.springframework.context.ConfigurableApplicationContext;
  * the term interrupts it, which would cut short the web server's drain and every other later wait.
  */
 final class ClosingListener implements BeanFactoryPostProcessor, DisposableBean {
-  private final ConfigurableApplicationContext context;
   private volatile @Nullable Thread thread;
   private boolean interrupted; // only the closing thread uses this
 
-  ClosingListener(ConfigurableApplicationContext context) {
-    this.context = context;
-  }
-
   /** Is called on the listener's thread, before the term ends. */
-  void begin() {
+  void begin(ConfigurableApplicationContext context) {
     if (context.isClosed()) { // a mere stop() destroys no bean, so the interrupt would be lost
       thread = Thread.currentThread();
       KeepAlive.whileCallerCloses(context);

@@ -32,7 +32,6 @@ import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEn
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -72,9 +71,12 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     return builder.start();
   }
 
+  /**
+   * To find a post-processor's argument, Spring would create factory beans before it can inject.
+   */
   @Bean
-  static ClosingListener registrarClosingListener(ConfigurableApplicationContext context) {
-    return new ClosingListener(context);
+  static ClosingListener registrarClosingListener() {
+    return new ClosingListener();
   }
 
   private LeaderElector elector() {
