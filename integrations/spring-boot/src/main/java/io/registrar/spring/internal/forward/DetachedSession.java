@@ -5,6 +5,7 @@ import jakarta.servlet.ServletRequestWrapper;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A standby's copy of a Spring Session, which its filters can read but which is not saved. Saving
@@ -34,7 +35,9 @@ final class DetachedSession {
       return;
     }
     // The first access may write to the store, so it must not come after the leader's change.
-    filtered.getSession(false);
+    if (canLoad(filtered)) {
+      filtered.getSession(false);
+    }
     var detached = new DetachedSession(filtered.getAttribute(CURRENT));
     filtered.removeAttribute(CURRENT);
     filtered.setAttribute(ATTRIBUTE, detached);
@@ -45,6 +48,18 @@ final class DetachedSession {
       innermost = next;
     }
     innermost.setRequest(detached.new Request((HttpServletRequest) innermost.getRequest()));
+  }
+
+  /** A failed read leaves no stale copy, and the leader may serve the request all the same. */
+  private static boolean canLoad(HttpServletRequest filtered) {
+    try {
+      filtered.getRequestedSessionId(); // reads and caches the session, without touching it
+      return true;
+    } catch (RuntimeException e) {
+      LoggerFactory.getLogger(DetachedSession.class)
+          .debug("forwarding a request whose session cannot be read here", e);
+      return false;
+    }
   }
 
   /** Keeps a session detached in a later dispatch, which begins with the server's own request. */
