@@ -28,7 +28,7 @@ class SilentConnectionTest {
   private static final String WAITING =
       """
       select pid from pg_stat_activity
-      where application_name = 'waiting' and query like 'select term, holder%'
+      where application_name = 'waiting' and query like '%select term, holder%'
       """;
 
   /** For so long that the pool looks whether it is alive before it lends it. */

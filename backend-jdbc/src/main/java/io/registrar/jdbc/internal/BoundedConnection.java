@@ -132,7 +132,8 @@ public final class BoundedConnection implements AutoCloseable {
   }
 
   /** A server that was demoted keeps its connections open, and the pool would lend them again. */
-  private SQLException failed(SQLException e) {
+  private SQLException failed(SQLException thrown) {
+    SQLException e = dialect.explained(thrown);
     if (SqlFailures.isOutage(dialect, SqlFailures.sqlOf(e)) && !isClosed()) {
       abort();
     }

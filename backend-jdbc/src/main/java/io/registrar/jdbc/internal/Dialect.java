@@ -116,6 +116,11 @@ public interface Dialect {
   /** Classifies a driver's exception. Standard class 08 also comes from the backend itself. */
   FailureKind kindOf(SQLException e);
 
+  /** The exception to report for a failed statement: this one, or one that says what it means. */
+  default SQLException explained(SQLException e) {
+    return e;
+  }
+
   /** Whether a commit that threw this has had no effect and never will. If in doubt, false. */
   boolean isRolledBack(SQLException e);
 

@@ -106,7 +106,7 @@ public final class PostgresDialect implements Dialect {
     if (route.isPresent()) {
       clock.loggedIn(connection, route.get());
     }
-    return connection;
+    return PrimaryHint.on(connection);
   }
 
   @Override
@@ -192,6 +192,11 @@ public final class PostgresDialect implements Dialect {
   @Override
   public FailureKind kindOf(SQLException e) {
     return PostgresFailures.kindOf(e);
+  }
+
+  @Override
+  public SQLException explained(SQLException e) {
+    return ReplicaCheck.explained(e);
   }
 
   @Override

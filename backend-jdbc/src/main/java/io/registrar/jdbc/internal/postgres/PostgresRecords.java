@@ -35,8 +35,9 @@ record PostgresRecords(RegistryName registry) implements SqlRecords {
           select kind, id, value from registrar_record
           where name = ? and (kind, id) > (?, ?)
           order by kind, id limit ?) page) sized
-      where before < ?
-      """;
+      where before < ? and
+      """
+          + ReplicaCheck.ON_PRIMARY;
 
   static final String WRITE_JOURNAL =
       """
@@ -52,7 +53,8 @@ record PostgresRecords(RegistryName registry) implements SqlRecords {
   /**
    * One statement, so one snapshot: the head in the first row, and a changed record in each. There
    * is no record after a gap, nor beyond 48 MiB, which a snapshot reads with less memory. An entry
-   * is also stale if a later epoch began before its version.
+   * is also stale if a later epoch began before its version. The journal is unlogged, so a replica
+   * refuses to read it.
    */
   static final String READ_JOURNAL =
       """

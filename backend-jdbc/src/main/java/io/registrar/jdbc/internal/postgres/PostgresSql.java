@@ -10,7 +10,9 @@ final class PostgresSql {
     return switch (which) {
       case READ_HEAD ->
           // PostgreSQL shows a commit only after its sync.
-          "select epoch, version, fence, header, system_id, timeline, true as durable from registrar_head where name = :name";
+          "select epoch, version, fence, header, system_id, timeline, true as durable"
+              + " from registrar_head where name = :name and "
+              + ReplicaCheck.ON_PRIMARY;
       case CREATE_HEAD ->
           """
       insert into registrar_head (name, epoch, version, fence, header, owner, system_id, timeline)
@@ -40,15 +42,15 @@ final class PostgresSql {
       returning epoch, version, fence, header, system_id, timeline
       """;
       case NEXT_EPOCH ->
-          """
-      select version from registrar_epoch where name = :name and epoch > :epoch
-      order by epoch limit 1
-      """;
+          "select version from registrar_epoch where name = :name and epoch > :epoch and "
+              + ReplicaCheck.ON_PRIMARY
+              + " order by epoch limit 1";
       case READ_LEASE ->
           """
       select term, holder, address, expires_at::text as lease_end from registrar_lease
-      where name = :name and expires_at > clock_timestamp()
-      """;
+      where name = :name and expires_at > clock_timestamp() and
+      """
+              + ReplicaCheck.ON_PRIMARY;
       case WIN_LEASE ->
           """
       insert into registrar_lease as held (name, term, holder, address, expires_at)
@@ -73,15 +75,16 @@ final class PostgresSql {
       """;
       // A leader can do without the journal.
       case TRY_RIGHTS ->
-          """
-          explain insert into registrar_lease (name) select name from registrar_lease where false;
-          explain update registrar_lease set term = term where false;
-          explain update registrar_head set version = version where false;
-          explain insert into registrar_epoch (name) select name from registrar_epoch where false;
-          explain delete from registrar_epoch where false;
-          explain insert into registrar_record (name) select name from registrar_record where false;
-          explain update registrar_record set value = value where false;
-          explain delete from registrar_record where false""";
+          PrimaryHint.joined(
+              """
+          explain insert into registrar_lease (name) select name from registrar_lease where false
+          explain update registrar_lease set term = term where false
+          explain update registrar_head set version = version where false
+          explain insert into registrar_epoch (name) select name from registrar_epoch where false
+          explain delete from registrar_epoch where false
+          explain insert into registrar_record (name) select name from registrar_record where false
+          explain update registrar_record set value = value where false
+          explain delete from registrar_record where false""");
       case BEGIN_SNAPSHOT -> "begin transaction isolation level repeatable read, read only";
       // Over a Unix domain socket neither end has an address.
       case READ_CLOCK ->

@@ -42,7 +42,8 @@ final class Schema {
   private static final Set<String> NOT_ALLOWED = Set.of("42501", "3F000");
 
   private static final String FIND = "select to_regclass('registrar_schema') is not null";
-  private static final String VERSION = "select version from registrar_schema where part = :part";
+  private static final String VERSION =
+      "select version from registrar_schema where part = :part and " + ReplicaCheck.ON_PRIMARY;
   private static final String REMEMBER =
       """
       insert into registrar_schema (part, version) values (:part, :version)

@@ -78,7 +78,8 @@ final class ServerProbe {
     if (row.getBoolean("standby")) {
       return UnfitServerException.notPrimary(
           "it is a standby, which cannot be written to: give the primary's address, or several and"
-              + " targetServerType=primary");
+              + " targetServerType=primary. A proxy must "
+              + ReplicaCheck.ADVICE);
     } else if (row.getBoolean("read_only")) {
       return UnfitServerException.notPrimary(
           "it is read-only (transaction_read_only is on, even though off was requested)");
