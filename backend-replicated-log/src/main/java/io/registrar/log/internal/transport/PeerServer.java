@@ -57,7 +57,8 @@ final class PeerServer {
               + " cannot listen at "
               + options.listen()
               + ": "
-              + e.getMessage(),
+              + e.getMessage()
+              + remedy(options),
           e);
     }
     PeerServer server = new PeerServer(socket, limiter, handshake, threads);
@@ -66,6 +67,20 @@ final class PeerServer {
       throw new IOException("no thread can be started to listen at " + options.listen());
     }
     return server;
+  }
+
+  /** Asks the interfaces, because the system's own message is localized. */
+  private static String remedy(NetworkOptions options) {
+    InetSocketAddress listen = options.listen();
+    if (listen.isUnresolved() || !ThisMachine.lacks(listen.getAddress())) {
+      return "";
+    }
+    return "; no interface of this machine has that address. Correct it, or, if it is forwarded"
+        + " to this machine, set "
+        + options.spelling().apply("log_listen")
+        + " to an address that the machine has, or to 0.0.0.0:"
+        + listen.getPort()
+        + " for all of them";
   }
 
   InetSocketAddress address() {

@@ -215,7 +215,8 @@ class SocketPeerNetworkTest {
       assertThatThrownBy(() -> TestPeer.start(options(2, port), Optional.empty()))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("member 2 cannot listen at")
-          .hasMessageContaining(String.valueOf(port));
+          .hasMessageContaining(String.valueOf(port))
+          .hasMessageNotContaining("no interface");
     }
   }
 
