@@ -299,7 +299,7 @@ final class LogStorage implements Storage, MembershipAdmin, LocalFiles {
 
   @Override
   public List<String> warnings() {
-    return Stream.concat(otherLogs(), log.slowParts().stream()).toList();
+    return Stream.concat(otherLogs(), log.warnings().stream()).toList();
   }
 
   @Override

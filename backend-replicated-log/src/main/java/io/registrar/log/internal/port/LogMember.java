@@ -86,10 +86,10 @@ public interface LogMember extends AutoCloseable {
   boolean feedsALaggard();
 
   /**
-   * Names this member's disk and its links, if they are nearly too slow for the timeouts, and the
-   * members that hold its log back.
+   * Names the connections that this member lacks, its disk and its links if they are nearly too
+   * slow for the timeouts, and the members that hold its log back.
    */
-  List<String> slowParts();
+  List<String> warnings();
 
   /** A file that this member needs, and that somebody has deleted. May block. */
   Optional<Path> deletedFile();

@@ -36,6 +36,9 @@ final class LogGauges {
     gauges.put("log_damages", loop.metrics().damages());
     gauges.put("log_elections", loop.metrics().elections());
     gauges.put("log_refused_connections", node.refusedConnections());
+    gauges.put(
+        "log_unconnected_voters",
+        (long) node.connections().map(ConnectionMonitor::unconnectedVoters).orElse(0));
     gauges.put("log_frames_forgotten", loop.droppedFrames());
 
     gauges.put("log_failed", status.failure() == null || status.isClosed() ? 0L : 1L);

@@ -41,6 +41,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** One member of a log: its store, its network, and the replica that runs between them. */
 public final class LogNode implements Peers, AutoCloseable {
@@ -49,6 +50,7 @@ public final class LogNode implements Peers, AutoCloseable {
   private final PeerNetwork network;
   private final PeriodicTasks periodicTasks;
   private final SlowParts slowParts;
+  private final Optional<ConnectionMonitor> connections;
   private final Pace pace;
   private final boolean noneKnownAtStart;
 
@@ -58,6 +60,7 @@ public final class LogNode implements Peers, AutoCloseable {
       PeerNetwork network,
       PeriodicTasks periodicTasks,
       SlowParts slowParts,
+      Optional<ConnectionMonitor> connections,
       Pace pace,
       boolean noneKnownAtStart) {
     this.loop = loop;
@@ -65,6 +68,7 @@ public final class LogNode implements Peers, AutoCloseable {
     this.network = network;
     this.periodicTasks = periodicTasks;
     this.slowParts = slowParts;
+    this.connections = connections;
     this.pace = pace;
     this.noneKnownAtStart = noneKnownAtStart;
   }
@@ -139,15 +143,24 @@ public final class LogNode implements Peers, AutoCloseable {
               () -> links(network),
               () -> loop.metrics().peers().holdingBack(),
               spelling);
+      Optional<ConnectionMonitor> connections = Optional.empty();
       if (network instanceof SocketPeerNetwork sockets) {
         periodicTasks.add(slowParts);
-        periodicTasks.add(
-            new MajorityMonitor(loop, sockets, members, MajorityMonitor.FIRST, spelling));
+        ConnectionMonitor monitor = new ConnectionMonitor(loop, sockets, members, spelling);
+        connections = Optional.of(monitor);
+        periodicTasks.add(() -> monitor.check(System.nanoTime()));
         periodicTasks.start();
       }
       boolean noneKnownAtStart = memory.ensemble().isEmpty() && members.size() == 1;
       return new LogNode(
-          loop, store, network, periodicTasks, slowParts, options.pace(), noneKnownAtStart);
+          loop,
+          store,
+          network,
+          periodicTasks,
+          slowParts,
+          connections,
+          options.pace(),
+          noneKnownAtStart);
     } finally {
       if (!started) {
         network.close();
@@ -256,8 +269,16 @@ public final class LogNode implements Peers, AutoCloseable {
     return store.deletedFile();
   }
 
-  List<String> slowParts() {
-    return slowParts.describe();
+  List<String> warnings() {
+    return Stream.concat(
+            connections.stream().flatMap(it -> it.warnings().stream()),
+            slowParts.describe().stream())
+        .toList();
+  }
+
+  /** Empty for a member without a network. */
+  Optional<ConnectionMonitor> connections() {
+    return connections;
   }
 
   @Override

@@ -2,15 +2,15 @@ package io.registrar.log.internal.runtime;
 
 import static java.util.stream.Collectors.joining;
 
-import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.internal.transport.PeerState;
-import io.registrar.log.internal.transport.SocketPeerNetwork;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaStatus;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,60 +19,51 @@ import org.slf4j.LoggerFactory;
  * While too few members are reachable, periodically logs which are connected, which are missing,
  * and their addresses. Nothing else would explain why there is no leader. Used by one thread.
  */
-final class MajorityMonitor implements Runnable {
+final class MajorityMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(MajorityMonitor.class);
 
   /** The delay of the first warning, so that masters started one after another log none. */
-  static final Duration FIRST = Duration.ofSeconds(10);
+  private static final long FIRST_NANOS = Duration.ofSeconds(10).toNanos();
 
   private static final long REPEAT_NANOS = Duration.ofSeconds(30).toNanos();
 
-  private final ReplicaLoop loop;
-  private final SocketPeerNetwork network;
-  private final SortedSet<MemberId> configured;
-  private final long first;
-  private final String membersOption;
+  private final MemberId self;
+  private final Function<MemberId, String> describeMissing;
+  private final UnaryOperator<String> spelling;
   private long warnAt;
   private boolean warned;
 
-  /**
-   * @param configured the members known on opening; used until the replica has a log
-   * @param first the delay before the first warning
-   */
   MajorityMonitor(
-      ReplicaLoop loop,
-      SocketPeerNetwork network,
-      SortedSet<MemberId> configured,
-      Duration first,
-      UnaryOperator<String> spelling) {
-    this.membersOption = spelling.apply("log_members");
-    this.loop = loop;
-    this.network = network;
-    this.configured = configured;
-    this.first = first.toNanos();
-    this.warnAt = System.nanoTime() + this.first;
+      MemberId self,
+      Function<MemberId, String> describeMissing,
+      UnaryOperator<String> spelling,
+      long now) {
+    this.self = self;
+    this.describeMissing = describeMissing;
+    this.spelling = spelling;
+    this.warnAt = now + FIRST_NANOS;
   }
 
-  @Override
-  public void run() {
-    Search search = Search.of(loop.status(), configured, network.counters().peers());
-    long now = System.nanoTime();
+  /**
+   * @param cause a known cause with its remedy, which takes the place of the guesses
+   */
+  void check(Search search, Optional<String> cause, long now) {
     if (search.isEnough()) {
       if (warned) {
         LOG.info("enough members of the log are reachable again: {}", names(search.answering()));
       }
       warned = false;
-      warnAt = now + first;
+      warnAt = now + FIRST_NANOS;
     } else if (now - warnAt >= 0) {
       warned = true;
       warnAt = now + REPEAT_NANOS;
-      LOG.warn(describe(search));
+      LOG.warn(describe(search) + cause.map(it -> "Also, " + it).orElseGet(this::guesses));
     }
   }
 
   private String describe(Search search) {
     return "member "
-        + loop.status().member().id().value()
+        + self.value()
         + " reaches too few members of the log, so that no master can lead: "
         + search.needed()
         + " of "
@@ -80,26 +71,22 @@ final class MajorityMonitor implements Runnable {
         + " are needed; reachable: "
         + names(search.answering())
         + ". Unreachable: "
-        + search.missing().stream().map(this::describeMissing).collect(joining("; "))
-        + ". If one has moved, run 'registrar member move ID@HOST:PORT' at this master, or"
+        + search.missing().stream().map(describeMissing).collect(joining("; "))
+        + ". Start those that are down. ";
+  }
+
+  private String guesses() {
+    return "If one runs, check the firewalls, and where it listens ("
+        + spelling.apply("log_listen")
+        + "). If one has moved, run 'registrar member move ID@HOST:PORT' at this master, or"
         + " restart it with the new "
-        + membersOption;
+        + spelling.apply("log_members");
   }
 
   private static String names(SortedSet<MemberId> members) {
     return members.isEmpty()
         ? "none"
         : members.stream().map(id -> String.valueOf(id.value())).collect(joining(", "));
-  }
-
-  private String describeMissing(MemberId id) {
-    PeerState state = network.counters().peers().get(id);
-    return "member "
-        + id.value()
-        + network.addresses().find(id).map(at -> " at " + MemberAddress.write(at)).orElse("")
-        + (state == null
-            ? " (its address is not known)"
-            : state.failure().map(why -> " (" + why + ")").orElse(""));
   }
 
   /**

@@ -130,8 +130,8 @@ public final class RunningMember implements LogMember {
   }
 
   @Override
-  public List<String> slowParts() {
-    return node.slowParts();
+  public List<String> warnings() {
+    return node.warnings();
   }
 
   @Override

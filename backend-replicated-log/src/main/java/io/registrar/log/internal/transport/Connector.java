@@ -24,9 +24,17 @@ final class Connector {
    * @throws IOException there is no such host, or it may not be dialed; says why
    */
   InetSocketAddress resolve(InetSocketAddress configured, int attempt) throws IOException {
+    return allowed(lookUp(configured, attempt));
+  }
+
+  /** The first half of {@link #resolve}, for a caller that also wants to know a refused address. */
+  static InetSocketAddress lookUp(InetSocketAddress configured, int attempt) throws IOException {
     InetAddress[] hosts = InetAddress.getAllByName(configured.getHostString());
-    InetSocketAddress address =
-        new InetSocketAddress(hosts[Math.floorMod(attempt, hosts.length)], configured.getPort());
+    return new InetSocketAddress(hosts[Math.floorMod(attempt, hosts.length)], configured.getPort());
+  }
+
+  /** Returns the address, or throws if it may not be dialed. */
+  InetSocketAddress allowed(InetSocketAddress address) throws IOException {
     transport.checkDial(address);
     return address;
   }

@@ -4,6 +4,7 @@ import io.registrar.internal.OutOfMemory;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -25,6 +26,7 @@ final class Dialer {
   private final ConnectionThreads threads;
   private final ScheduledExecutorService timer;
   private volatile Optional<String> failure = Optional.empty();
+  private volatile Optional<InetAddress> host = Optional.empty();
   private int failures;
   private int attempts;
   private long opened;
@@ -69,6 +71,10 @@ final class Dialer {
     return failure;
   }
 
+  Optional<InetAddress> host() {
+    return host;
+  }
+
   /** Dials once, and serves the connection on this thread until it ends. */
   private void dial() {
     String why;
@@ -79,8 +85,9 @@ final class Dialer {
               .book
               .find(peer)
               .orElseThrow(() -> new IOException("its address is not known"));
-      InetSocketAddress address = connector.resolve(configured, attempt);
-      why = connectAndServe(socket, address);
+      InetSocketAddress address = Connector.lookUp(configured, attempt);
+      host = Optional.of(address.getAddress());
+      why = connectAndServe(socket, connector.allowed(address));
     } catch (ConnectionRejectedException e) {
       connections.meter.refused(e.refusal(), peer, String.valueOf(e.getMessage()));
       why = String.valueOf(e.getMessage());

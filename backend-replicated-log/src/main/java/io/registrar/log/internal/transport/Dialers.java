@@ -1,6 +1,7 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.log.paxos.MemberId;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,11 @@ final class Dialers {
   /** Why the last dial failed; empty if it succeeded or the member is not dialed. */
   synchronized Optional<String> failure(MemberId peer) {
     return Optional.ofNullable(dialers.get(peer)).flatMap(Dialer::failure);
+  }
+
+  /** What the member's host name last resolved to, if it ever did. */
+  synchronized Optional<InetAddress> host(MemberId peer) {
+    return Optional.ofNullable(dialers.get(peer)).flatMap(Dialer::host);
   }
 
   /** Closes the outgoing connections and stops dialing. */

@@ -164,6 +164,19 @@ public final class SocketPeerNetwork implements PeerNetwork {
     return server.address();
   }
 
+  /**
+   * Whether this peer was last sought on another machine. It looks up no name, since that could
+   * block.
+   */
+  public boolean isElsewhere(MemberId peer) {
+    Dialers dialed = dialers;
+    return dialed != null
+        && dialed
+            .host(peer)
+            .filter(at -> !at.isLoopbackAddress() && ThisMachine.lacks(at))
+            .isPresent();
+  }
+
   /** The expiry of this member's certificate, if it has one. */
   public Optional<Instant> certificateValidUntil() {
     Transport secured = transport;

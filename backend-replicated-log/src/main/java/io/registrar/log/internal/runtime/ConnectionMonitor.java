@@ -1,0 +1,88 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.runtime.MajorityMonitor.Search;
+import io.registrar.log.internal.transport.PeerState;
+import io.registrar.log.internal.transport.SocketPeerNetwork;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Shows a member's connections to the checks that warn of missing ones. It only reports: no
+ * decision depends on it. One thread checks, and any may read.
+ */
+final class ConnectionMonitor {
+  private final ReplicaLoop loop;
+  private final SocketPeerNetwork network;
+  private final SortedSet<MemberId> configured;
+  private final Optional<LoopbackListener> loopback;
+  private final UnconnectedVoters unconnected;
+  private final MajorityMonitor majority;
+
+  /**
+   * @param configured the members known on opening; used until the replica has a log
+   */
+  ConnectionMonitor(
+      ReplicaLoop loop,
+      SocketPeerNetwork network,
+      SortedSet<MemberId> configured,
+      UnaryOperator<String> spelling) {
+    this.loop = loop;
+    this.network = network;
+    this.configured = configured;
+    MemberId self = loop.status().member().id();
+    this.loopback = LoopbackListener.at(network.listening(), self, spelling);
+    this.unconnected = new UnconnectedVoters(self, this::describeMissing, spelling);
+    this.majority = new MajorityMonitor(self, this::describeMissing, spelling, System.nanoTime());
+  }
+
+  void check(long now) {
+    ReplicaStatus status = loop.status();
+    Map<MemberId, PeerState> peers = network.counters().peers();
+    Search search = Search.of(status, configured, peers);
+    loopback.ifPresent(it -> it.check(elsewhere(search.all(), peers)));
+    unconnected.check(status.votes() ? search.missing() : Set.of(), now);
+    majority.check(search, loopback.flatMap(LoopbackListener::warning), now);
+  }
+
+  /** Empty once the replica has ended, since the checks end with it. */
+  List<String> warnings() {
+    if (loop.status().hasEnded()) {
+      return List.of();
+    }
+    return Stream.concat(
+            loopback.flatMap(LoopbackListener::warning).stream(), unconnected.warnings().stream())
+        .toList();
+  }
+
+  int unconnectedVoters() {
+    return loop.status().hasEnded() ? 0 : unconnected.warnings().size();
+  }
+
+  /** Only voters and learners count: the network also goes on dialing removed members. */
+  private List<PeerState.Reach> elsewhere(Set<MemberId> voters, Map<MemberId, PeerState> peers) {
+    Set<MemberId> known = loop.metrics().peers().lags().keySet();
+    return peers.entrySet().stream()
+        .filter(peer -> voters.contains(peer.getKey()) || known.contains(peer.getKey()))
+        .filter(peer -> network.isElsewhere(peer.getKey()))
+        .map(peer -> peer.getValue().reach())
+        .toList();
+  }
+
+  private String describeMissing(MemberId id) {
+    PeerState state = network.counters().peers().get(id);
+    return "member "
+        + id.value()
+        + network.addresses().find(id).map(at -> " at " + MemberAddress.write(at)).orElse("")
+        + (state == null
+            ? " (its address is not known)"
+            : state.failure().map(why -> " (" + why + ")").orElse(""));
+  }
+}
