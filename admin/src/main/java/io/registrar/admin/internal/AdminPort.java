@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.slf4j.LoggerFactory;
 
 /**
  * The admin port and its parts. A program that has routes of its own builds them from the parts,
@@ -103,6 +104,10 @@ public final class AdminPort implements AutoCloseable {
    * @param advertised where operators reach this port
    */
   public void attach(LeaderElector elector, URI advertised) {
+    settings
+        .listen()
+        .loopbackWarning(settings.access().spelling())
+        .ifPresent(LoggerFactory.getLogger(AdminPort.class)::warn);
     closers.push(meters.watch(elector));
     leader.attach(elector, advertised);
   }

@@ -98,6 +98,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException("check registrar.admin and registrar.address: " + e, e);
     }
+    WebAddress.warnOfOwnName(context.getEnvironment());
     ForwardingState.of(context).log(address.join());
     if (given.storage().equals("in_memory")) { // so that a test can begin at once
       awaitLead(elector);

@@ -3,6 +3,9 @@ package io.registrar.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.registrar.AuditLimits;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -136,6 +140,23 @@ class StarterPropertiesTest {
               assertThat(options.decisionsKept()).hasDays(8);
               assertThat(options.master().hostname() + options.master().version()).isEqualTo("hv");
             });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.1.1, 8080, 1", "127.0.1.1, 0, 0", "localhost, 8080, 0", "127.0.0.2, 8080, 0"})
+  void aServerAtDebiansLoopbackGetsAWarning(String address, int port, int warnings) {
+    ListAppender<ILoggingEvent> heard = new ListAppender<>();
+    heard.start();
+    Logger log = (Logger) LoggerFactory.getLogger(WebAddress.class);
+    log.addAppender(heard);
+    try {
+      inMemory
+          .withPropertyValues("server.address=" + address, "local.server.port=" + port)
+          .run(context -> assertThat(context).hasNotFailed());
+    } finally {
+      log.detachAppender(heard);
+    }
+    assertThat(heard.list).hasSize(warnings);
   }
 
   @Test

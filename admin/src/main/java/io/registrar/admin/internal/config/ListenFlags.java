@@ -1,5 +1,7 @@
 package io.registrar.admin.internal.config;
 
+import io.registrar.internal.OwnNameAddress;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -74,6 +76,20 @@ public record ListenFlags(
   /** Whether {@link #advertised} is usable by others, that is, not a wildcard address. */
   public boolean canBeFound() {
     return hostname.isPresent() || !advertiseIp.orElse(ip).isAnyLocalAddress();
+  }
+
+  /** A warning for an address that was probably taken from {@code hostname -i}. */
+  public Optional<String> loopbackWarning(OptionSpelling spelling) {
+    String advice =
+        " is "
+            + OwnNameAddress.EXPLAINED
+            + "; if clients run elsewhere, give the address of a network interface";
+    if (OwnNameAddress.is(ip)) {
+      return Optional.of(spelling.of(IP.name()) + advice);
+    }
+    return advertiseIp
+        .filter(told -> hostname.isEmpty() && OwnNameAddress.is(told))
+        .map(told -> spelling.of(ADVERTISE_IP.name()) + advice);
   }
 
   public static String inUrl(InetAddress address) {

@@ -34,6 +34,27 @@ public final class WebAddress {
         .toString();
   }
 
+  /**
+   * Warns if the server was bound to the machine's name, and so to loopback. Advertising another
+   * address would not help, since nothing listens there.
+   */
+  public static void warnOfOwnName(Environment settings) {
+    String given = settings.getProperty("server.address", "");
+    try {
+      if (settings.getProperty("local.server.port", Integer.class, 0) > 0
+          && InetAddress.getByName(given).getHostAddress().equals("127.0.1.1")) {
+        LoggerFactory.getLogger(WebAddress.class)
+            .warn(
+                "server.address={} is 127.0.1.1, the loopback address that Debian and Ubuntu give a"
+                    + " machine's own name, which no other machine can reach; if standbys or clients"
+                    + " run elsewhere, give the address of a network interface",
+                given);
+      }
+    } catch (UnknownHostException e) {
+      LoggerFactory.getLogger(WebAddress.class).debug("server.address has no address", e);
+    }
+  }
+
   public static boolean isTls(Environment settings) {
     boolean configured = Binder.get(settings).bind("server.ssl", Map.class).isBound();
     return settings.getProperty("server.ssl.enabled", Boolean.class, configured);

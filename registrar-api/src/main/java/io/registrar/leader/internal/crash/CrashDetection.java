@@ -2,6 +2,7 @@ package io.registrar.leader.internal.crash;
 
 import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.OwnNameAddress;
 import io.registrar.record.Records;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
@@ -58,6 +59,13 @@ public final class CrashDetection implements AutoCloseable {
         "crash detection listens at {}; standbys will connect to {}",
         HostAndPort.of(port.address()),
         advertised);
+    if (OwnNameAddress.is(port.address().getAddress())) {
+      LOG.warn(
+          "crash detection listens at {}; standbys elsewhere will wait for the lease, so give the"
+              + " address of a network interface in place of {}",
+          OwnNameAddress.EXPLAINED,
+          address.listen().host());
+    }
     PortRecord own = new PortRecord(PortRecord.FORMAT, master, advertised);
     CrashMonitor monitor =
         new CrashMonitor(
