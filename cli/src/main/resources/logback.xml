@@ -5,6 +5,7 @@
       <pattern>%-5level %logger{24} %msg%n%ex</pattern>
     </encoder>
   </appender>
+  <logger name="io.registrar.internal.GarbledPaths" level="WARN"/>
   <!-- Engines log heavily under injected faults. -->
   <root level="ERROR">
     <appender-ref ref="STDERR"/>

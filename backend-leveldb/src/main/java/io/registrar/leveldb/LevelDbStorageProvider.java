@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.internal.GarbledPaths;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;
@@ -73,6 +74,7 @@ public final class LevelDbStorageProvider implements StorageProvider {
    */
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
+    GarbledPaths.checkStore(path(settings));
     RootDirectory root =
         new RootDirectory(
             path(settings).toAbsolutePath().normalize(),

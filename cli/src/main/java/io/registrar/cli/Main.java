@@ -1,5 +1,6 @@
 package io.registrar.cli;
 
+import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
 import io.registrar.spi.PathText;
 import io.registrar.spi.StorageCatalog;
@@ -10,6 +11,7 @@ import java.util.Arrays;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** [Internal] The program {@code registrar}. It ends with an {@link ExitStatus}. */
@@ -35,7 +37,7 @@ public final class Main {
     line.setOut(out)
         .setErr(err)
         .setExpandAtFiles(false)
-        .registerConverter(Path.class, PathText::parse)
+        .registerConverter(Path.class, Main::path)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(Main::wrongUsage)
         .setExecutionExceptionHandler(Main::failed);
@@ -47,6 +49,16 @@ public final class Main {
       return status == ExitStatus.OK.status() ? ExitStatus.CANNOT_RUN.status() : status;
     }
     return status;
+  }
+
+  private static Path path(String text) {
+    Path path = PathText.parse(text);
+    try {
+      GarbledPaths.check(path);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage()); // picocli prints only this one plainly
+    }
+    return path;
   }
 
   private static int wrongUsage(ParameterException e, String[] arguments) {

@@ -9,6 +9,7 @@ import io.registrar.RegistryReader;
 import io.registrar.Witness;
 import io.registrar.disk.FlagLine;
 import io.registrar.disk.internal.Directories;
+import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
@@ -138,6 +139,7 @@ public final class RegistryLocation {
    * @throws CannotRunException if it cannot be opened; the message says why
    */
   public Storage open() throws CannotRunException {
+    refuseGarbledWorkDirectory();
     Path directory = workDirectory;
     if (directory != null && !Files.isDirectory(directory)) {
       throw new CannotRunException("--work_dir=" + directory + " is not a directory", null);
@@ -151,6 +153,7 @@ public final class RegistryLocation {
    * @throws CannotRunException if it cannot be opened; the message says why
    */
   public Storage make() throws CannotRunException {
+    refuseGarbledWorkDirectory();
     StorageProvider provider = storage.provider();
     Path directory = workDirectory;
     try {
@@ -161,6 +164,17 @@ public final class RegistryLocation {
       throw new CannotRunException("--work_dir=" + directory + " cannot be created (" + e + ")", e);
     }
     return open(provider);
+  }
+
+  private void refuseGarbledWorkDirectory() throws CannotRunException {
+    StorageProvider provider = storage.provider();
+    try {
+      if (workDirectory != null) {
+        GarbledPaths.checkWorkDirectory(workDirectory, provider.name());
+      }
+    } catch (IllegalArgumentException e) {
+      throw cannotOpen(provider, e);
+    }
   }
 
   private Storage open(StorageProvider provider) throws CannotRunException {
@@ -221,6 +235,7 @@ public final class RegistryLocation {
 
   /** Refuses, before anything is opened, a location that a move or restore cannot safely fill. */
   public void checkTarget() throws CannotRunException {
+    refuseGarbledWorkDirectory();
     StorageProvider provider = storage.provider();
     try {
       provider.checkTarget(settings(provider, workDirectory == null ? Path.of("") : workDirectory));
@@ -286,6 +301,13 @@ public final class RegistryLocation {
 
   /** This location as JSON, for a request to a master. */
   public ObjectNode toJson() throws CannotRunException {
+    try { // the master cannot tell that this process has garbled a path
+      LocationFlags.paths(storage.provider(), storage.options())
+          .values()
+          .forEach(GarbledPaths::check);
+    } catch (IllegalArgumentException e) {
+      throw cannotOpen(storage.provider(), e);
+    }
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("registry", storage.provider().name()).put("registryName", registryName);
     if (workDirectory != null) {

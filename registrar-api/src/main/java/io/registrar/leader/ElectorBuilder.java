@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.internal.GarbledPaths;
 import io.registrar.leader.internal.ListenerList;
 import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.record.MasterInfo;
@@ -225,10 +226,12 @@ public final class ElectorBuilder {
    * {@link #crashDetection}.
    *
    * @throws IllegalArgumentException if the storage or one of its options is unknown or malformed,
-   *     or a kind is taken; the message lists the choices
+   *     or a kind is taken; the message lists the choices. Also if a new work directory is
+   *     relative, and the locale cannot represent the current directory's name
    * @throws java.io.UncheckedIOException if crash detection cannot listen at its address
    */
   public LeaderElector start() {
+    GarbledPaths.checkWorkDirectory(workDirectory, storage);
     String known = address.isCompletedExceptionally() ? "" : address.getNow("");
     MasterInfo self = new MasterInfo(MasterIds.draw(application), hostname, known, version);
     RegistrarOptions.Builder options = RegistrarOptions.leading(self);

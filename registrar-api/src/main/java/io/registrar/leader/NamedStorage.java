@@ -1,6 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.StorageLocation;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.OptionSpelling;
@@ -34,10 +35,16 @@ record NamedStorage(StorageLocation location) implements StorageSource, StorageL
       Map<String, String> given,
       OptionSpelling spelling) {
     var settings = StorageSettings.read(provider, registry, work, given, spelling);
+    if (!provider.name().equals("in_memory")) {
+      GarbledPaths.check(work); // without an elector, one in use may have no witness
+    }
     return new NamedStorage(new StorageLocation(provider, settings));
   }
 
   static void makeWorkDirectory(Path work) {
+    if (GarbledPaths.isGarbled(work)) {
+      return; // one that is in use exists, and in_memory must not leave a new one behind
+    }
     try {
       DurableNames.make(work);
     } catch (IOException e) { // a remote storage without a witness needs no directory

@@ -1,5 +1,6 @@
 package io.registrar.snapshot;
 
+import io.registrar.internal.GarbledPaths;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import java.util.Objects;
 public record BackupOptions(Path directory, Duration interval, int keep) {
   public BackupOptions {
     Objects.requireNonNull(directory, "directory");
+    GarbledPaths.check(directory);
     if (interval.isNegative() || interval.isZero() || keep < 1) {
       throw new IllegalArgumentException(
           "the backup interval must be positive, and at least 1 backup must be kept; got "

@@ -5,6 +5,7 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.HelpFlag;
 import io.registrar.cli.StorageFlags;
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.spi.PathText;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -76,6 +78,7 @@ public final class TckVerb implements Callable<Integer> {
 
   @Option(
       names = "--files",
+      converter = BelowWorkDirectory.class,
       paramLabel = "DIR",
       description =
           "The directory, relative to the work directory, that holds all of a"
@@ -268,6 +271,14 @@ public final class TckVerb implements Callable<Integer> {
     } catch (IOException e) {
       throw new CannotRunException(
           "the report in " + directory + " cannot be read back (" + e.getMessage() + ")", e);
+    }
+  }
+
+  /** Unlike the command's other paths, this one does not depend on the current directory. */
+  static final class BelowWorkDirectory implements ITypeConverter<Path> {
+    @Override
+    public Path convert(String text) {
+      return PathText.parse(text);
     }
   }
 }

@@ -6,6 +6,7 @@ import io.registrar.leader.StorageSource;
 import io.registrar.spi.RegistryName;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -40,7 +41,7 @@ record SparkSettings(
     String storage = own.getOrDefault("storage", "");
     require(!storage.isBlank(), "storage is missing; set it to replicated_log, for example");
     require(!own.getOrDefault("work_dir", "").isBlank(), "work_dir is missing; name a directory");
-    Path work = Path.of(own.getOrDefault("work_dir", ""));
+    Path work = workDirectory(own.getOrDefault("work_dir", ""));
     RegistryName name = new RegistryName(own.getOrDefault("name", RegistryName.DEFAULT.text()));
     Map<String, String> options = under(conf, PREFIX + "options.");
     BorrowedLibraries.require(storage, options, SparkSettings.class.getClassLoader());
@@ -71,6 +72,20 @@ record SparkSettings(
     Duration retryFor = Duration.ofSeconds(20); // Spark gives up an unheard worker after 60
     return new SparkSettings(
         source, elector, admin, filter, Duration.ofSeconds(2), retryFor, recoverWithin(conf));
+  }
+
+  /** Java's own message names neither the setting nor the locale. */
+  private static Path workDirectory(String text) {
+    try {
+      return Path.of(text);
+    } catch (InvalidPathException e) {
+      throw new IllegalArgumentException(
+          PREFIX
+              + "work_dir is not a path ("
+              + e.getMessage()
+              + "); one with accents needs a locale such as LC_ALL=C.UTF-8",
+          e);
+    }
   }
 
   private static void checkCrashAddress(ElectorBuilder neverStarted, String address) {

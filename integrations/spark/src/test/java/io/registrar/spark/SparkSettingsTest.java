@@ -59,6 +59,14 @@ class SparkSettingsTest {
   }
 
   @Test
+  void workDirectoryThatCannotBeEncodedNamesTheLocale() {
+    conf.set("spark.registrar.work-dir", "B" + Character.MIN_SURROGATE + "ro");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> SparkSettings.read(conf))
+        .withMessageContaining("LC_ALL");
+  }
+
+  @Test
   void crashDetectionReachesTheElector() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       conf.set("spark.registrar.crash-detection", "127.0.0.1:" + taken.getLocalPort());

@@ -7,6 +7,7 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.spi.RecordKey;
 import io.registrar.spring.internal.OwnApplication;
 import io.registrar.spring.internal.RegistrarProperties;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -47,16 +48,29 @@ final class ElectorProperties {
   private static ElectorBuilder onStorage(RegistrarProperties given, ApplicationContext context) {
     String storage = given.storage();
     Assert.hasText(storage, "set registrar.storage, such as to replicated_log or jdbc");
+    Path work = workDirectory(given.workDir());
     if (storage.equals("in_memory")) { // no options, so that a test need override only the storage
-      return LeaderElector.on(storage, Path.of(given.workDir()), Map.of());
+      return LeaderElector.on(storage, work, Map.of());
     }
     Assert.hasText(given.workDir(), "set registrar.work-dir to this instance's own directory");
     TildePaths.check(given.workDir());
     if (storage.equals("jdbc") && ClassUtils.isPresent(SQL_BACKEND, context.getClassLoader())) {
       return SqlStorage.elector(given, context);
     }
-    return LeaderElector.on(storage, Path.of(given.workDir()), given.options())
-        .spelling(PropertySpelling.STORAGE);
+    return LeaderElector.on(storage, work, given.options()).spelling(PropertySpelling.STORAGE);
+  }
+
+  /** Java's own message names neither the property nor the locale. */
+  private static Path workDirectory(String text) {
+    try {
+      return Path.of(text);
+    } catch (InvalidPathException e) {
+      throw new IllegalArgumentException(
+          "registrar.work-dir is not a path ("
+              + e.getMessage()
+              + "); one with accents needs a locale such as LC_ALL=C.UTF-8",
+          e);
+    }
   }
 
   private static void adjust(RegistrarOptions.Builder options, RegistrarProperties given) {

@@ -142,6 +142,14 @@ class StarterPropertiesTest {
             });
   }
 
+  @Test
+  void aWorkDirectoryThatCannotBeEncodedNamesTheLocale() {
+    runner
+        .withPropertyValues(
+            "registrar.storage=leveldb", "registrar.work-dir=B" + Character.MIN_SURROGATE + "ro")
+        .run(context -> assertThat(context).getFailure().hasStackTraceContaining("LC_ALL"));
+  }
+
   @ParameterizedTest
   @CsvSource({"127.0.1.1, 8080, 1", "127.0.1.1, 0, 0", "localhost, 8080, 0", "127.0.0.2, 8080, 0"})
   void aServerAtDebiansLoopbackGetsAWarning(String address, int port, int warnings) {

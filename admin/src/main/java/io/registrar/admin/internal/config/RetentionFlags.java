@@ -1,5 +1,6 @@
 package io.registrar.admin.internal.config;
 
+import io.registrar.internal.GarbledPaths;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.spi.StorageOption;
 import java.nio.file.Path;
@@ -39,6 +40,8 @@ public record RetentionFlags(Optional<BackupOptions> backups, Optional<Path> aud
                         directory.toAbsolutePath(),
                         texts.get(BACKUP_INTERVAL),
                         texts.get(BACKUP_KEEP)));
-    return new RetentionFlags(backups, texts.find(AUDIT_FILE));
+    Optional<Path> auditFile = texts.find(AUDIT_FILE);
+    auditFile.ifPresent(GarbledPaths::check);
+    return new RetentionFlags(backups, auditFile);
   }
 }

@@ -16,6 +16,7 @@ import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Destination;
 import io.registrar.admin.internal.state.Leader;
+import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
 import io.registrar.internal.StorageLocation;
 import io.registrar.leader.LeaderElector;
@@ -177,6 +178,7 @@ final class MigrateResource implements Resource {
                   () ->
                       RequestException.malformed(
                           "this master knows no work directory; give --work_dir=PATH"));
+      GarbledPaths.checkWorkDirectory(directory, provider.name());
       Map<String, String> options = LocationFlags.absolute(provider, body.texts("options"));
       StorageSettings settings =
           StorageSettings.read(provider, name, directory.toAbsolutePath(), options);

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.internal.GarbledPaths;
 import io.registrar.log.internal.consensus.step.RandomSource;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.port.AddressBook;
@@ -100,6 +101,7 @@ public final class LogNode implements Peers, AutoCloseable {
       UnaryOperator<String> spelling)
       throws IOException {
     Path directory = options.directory().toAbsolutePath().normalize();
+    GarbledPaths.checkStore(directory);
     Path parent = options.memory().toAbsolutePath().getParent();
     if (parent != null) {
       Files.createDirectories(parent);

@@ -1,6 +1,7 @@
 package io.registrar.example.master.flag;
 
 import io.registrar.admin.internal.config.AdminSettings;
+import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
@@ -115,6 +116,7 @@ public final class FlagReader {
               .find(MasterFlags.WORK_DIR)
               .<WorkDirectory>map(path -> new WorkDirectory.Given(path.toAbsolutePath()))
               .orElseGet(FlagReader::temporary);
+      GarbledPaths.checkWorkDirectory(directory.path(), storage.name());
       StorageSettings settings =
           StorageSettings.read(
               storage,
