@@ -88,6 +88,7 @@ class GarbledDirectoryTest {
                 "master=data",
                 "inspect=data",
                 "backups=copies",
+                "audit_file=audit",
                 "leveldb_path=data/moved",
                 "named=../outside"));
 

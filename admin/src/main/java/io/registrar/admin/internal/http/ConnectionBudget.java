@@ -1,8 +1,10 @@
 package io.registrar.admin.internal.http;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.ThrottledLog;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
@@ -26,12 +28,29 @@ final class ConnectionBudget extends NetworkConnectionLimit {
 
   /** Does nothing on a system that reports no limit on open files. */
   static void impose(Server server, Connector connector) {
-    if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
-      long free = system.getMaxFileDescriptorCount() - system.getOpenFileDescriptorCount();
-      if (free > 0) {
-        long connections = Math.min(Integer.MAX_VALUE, free - Math.min(RESERVE, free / 2));
-        server.addBean(new ConnectionBudget((int) connections, connector));
+    long free = freeDescriptors();
+    if (free > 0) {
+      long connections = Math.min(Integer.MAX_VALUE, free - Math.min(RESERVE, free / 2));
+      server.addBean(new ConnectionBudget((int) connections, connector));
+    }
+  }
+
+  private static long freeDescriptors() {
+    try {
+      return ManagementFactory.getOperatingSystemMXBean()
+              instanceof UnixOperatingSystemMXBean system
+          ? system.getMaxFileDescriptorCount() - system.getOpenFileDescriptorCount()
+          : 0;
+    } catch (LinkageError e) { // Java 17's management classes need a path for user.dir
+      if (!GarbledPaths.isGarbled(Path.of(""))) {
+        throw e;
       }
+      LoggerFactory.getLogger(ConnectionBudget.class)
+          .warn(
+              "HTTP connections are not limited: Java cannot tell the limit on open files, because"
+                  + " the locale's file name encoding cannot represent the current directory's"
+                  + " name; it needs LC_ALL=C.UTF-8");
+      return 0;
     }
   }
 
