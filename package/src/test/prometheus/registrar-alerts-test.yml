@@ -347,3 +347,85 @@ tests:
             exp_annotations: {summary: "Records of fails do not expire: removal_fails. 'registrar status' says which."}
           - exp_labels: {severity: warning, job: unreadable, reason: stamp_unreadable}
             exp_annotations: {summary: "Records of unreadable do not expire: stamp_unreadable. 'registrar status' says which."}
+
+  - name: voters that are up have no connection
+    interval: 1m
+    input_series:
+      # Two followers reach only the leader.
+      - {series: 'registrar_storage_log_recovered{job="cut", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="cut", instance="a"}', values: '0x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="cut", instance="a"}', values: '3x20'}
+      - {series: 'registrar_storage_log_recovered{job="cut", instance="b"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="cut", instance="b"}', values: '1x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="cut", instance="b"}', values: '3x20'}
+      - {series: 'registrar_storage_log_recovered{job="cut", instance="c"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="cut", instance="c"}', values: '1x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="cut", instance="c"}', values: '3x20'}
+      # The same, and only one of the three has the gauge.
+      - {series: 'registrar_storage_log_recovered{job="mixed", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_recovered{job="mixed", instance="b"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="mixed", instance="b"}', values: '1x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="mixed", instance="b"}', values: '3x20'}
+      - {series: 'registrar_storage_log_recovered{job="mixed", instance="c"}', values: '1x20'}
+      # One of five is down, and b misses another.
+      - {series: 'registrar_storage_log_recovered{job="five", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="five", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="five", instance="a"}', values: '5x20'}
+      - {series: 'registrar_storage_log_recovered{job="five", instance="b"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="five", instance="b"}', values: '2x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="five", instance="b"}', values: '5x20'}
+      - {series: 'registrar_storage_log_recovered{job="five", instance="c"}', values: '1x20'}
+      - {series: 'registrar_storage_log_recovered{job="five", instance="d"}', values: '1x20'}
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: RegistrarVotersUnconnected
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: RegistrarVotersUnconnected
+        exp_alerts:
+          - exp_labels: {severity: critical, job: cut, instance: b}
+            exp_annotations: {summary: "The master b has no connection to a voter that is up. 'registrar status' says which."}
+          - exp_labels: {severity: critical, job: cut, instance: c}
+            exp_annotations: {summary: "The master c has no connection to a voter that is up. 'registrar status' says which."}
+          - exp_labels: {severity: critical, job: mixed, instance: b}
+            exp_annotations: {summary: "The master b has no connection to a voter that is up. 'registrar status' says which."}
+          - exp_labels: {severity: critical, job: five, instance: b}
+            exp_annotations: {summary: "The master b has no connection to a voter that is up. 'registrar status' says which."}
+
+  - name: the voters without a connection are not up
+    interval: 1m
+    input_series:
+      # One is down, and a learner does not stand in for it.
+      - {series: 'registrar_storage_log_recovered{job="down", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="down", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="down", instance="a"}', values: '3x20'}
+      - {series: 'registrar_storage_log_recovered{job="down", instance="b"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="down", instance="b"}', values: '1x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="down", instance="b"}', values: '3x20'}
+      - {series: 'registrar_storage_log_recovered{job="down", instance="c"}', values: '1 stale'}
+      - {series: 'registrar_storage_log_recovered{job="down", instance="d"}', values: '0x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="down", instance="d"}', values: '0x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="down", instance="d"}', values: '3x20'}
+      # The last sample of one that is down lingers.
+      - {series: 'registrar_storage_log_recovered{job="lingers", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="lingers", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="lingers", instance="a"}', values: '3x20'}
+      - {series: 'registrar_storage_log_recovered{job="lingers", instance="b"}', values: '1x20'}
+      - {series: 'registrar_storage_log_recovered{job="lingers", instance="c"}', values: '1x20'}
+      - {series: 'up{job="lingers", instance="c"}', values: '0x20'}
+      # A removed member still takes itself for a voter.
+      - {series: 'registrar_storage_log_recovered{job="removed", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="removed", instance="a"}', values: '0x20'}
+      - {series: 'registrar_storage_log_ensemble_size{job="removed", instance="a"}', values: '2x20'}
+      - {series: 'registrar_storage_log_recovered{job="removed", instance="b"}', values: '1x20'}
+      - {series: 'registrar_storage_log_recovered{job="removed", instance="c"}', values: '1x20'}
+      # Slow restarts in turn; each return is scraped before the others show it.
+      - {series: 'registrar_storage_log_recovered{job="rolling", instance="a"}', values: '1x20'}
+      - {series: 'registrar_storage_log_unconnected_voters{job="rolling", instance="a"}', values: '0 1x16 0x2'}
+      - {series: 'registrar_storage_log_ensemble_size{job="rolling", instance="a"}', values: '3x20'}
+      - {series: 'registrar_storage_log_recovered{job="rolling", instance="b"}', values: '1 stale _x6 1x12'}
+      - {series: 'registrar_storage_log_recovered{job="rolling", instance="c"}', values: '1x8 stale _x7 1x3'}
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertname="RegistrarVotersUnconnected", alertstate="firing"}[20m])
+        eval_time: 20m
+        exp_samples: []

@@ -43,6 +43,17 @@ groups:
         annotations:
           summary: "No standby of {{ $labels.job }} could take over. Do not stop the leader; 'registrar status' says why."
 
+      - alert: RegistrarVotersUnconnected
+        # A voter cannot tell a peer that is down from one that is cut off. If it misses more voters than are down, one
+        # of those is up. The voters that are up are counted by a gauge that earlier releases have too.
+        expr: (registrar_storage_log_unconnected_voters > 0)
+          > (registrar_storage_log_ensemble_size - on (job) group_left ()
+            count by (job) (registrar_storage_log_recovered == 1 unless on (job, instance) up == 0))
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The master {{ $labels.instance }} has no connection to a voter that is up. 'registrar status' says which."
+
       - alert: RegistrarLeaderChangesOften
         # A counter that is 1 again after every crash does not increase; the registry's epoch does.
         expr: sum by (job) (increase(master_lead_begun_total[1h])) > 3

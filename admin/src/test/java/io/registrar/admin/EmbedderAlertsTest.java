@@ -60,6 +60,7 @@ class EmbedderAlertsTest {
             .results()
             .map(MatchResult::group)
             .filter(name -> !name.contains("agents") && !name.startsWith("http_certificate"))
+            .filter(name -> !name.startsWith("registrar_storage_log_")) // only on the log
             .distinct()
             .toList();
     assertThat(names).hasSizeGreaterThan(15);
@@ -71,7 +72,10 @@ class EmbedderAlertsTest {
                     .allSatisfy(name -> assertThat(text).containsPattern("(?m)^" + name + "[ {]")));
   }
 
-  /** The alert about standbys that needs a leader is in {@link BadRolloutTest}. */
+  /**
+   * The alert about standbys that needs a leader is in {@link BadRolloutTest}. That about voters
+   * needs a replicated log.
+   */
   @Tag("slow")
   @Test
   void everyAlertThatIsNotAboutAgentsFires() throws Exception {
@@ -82,7 +86,7 @@ class EmbedderAlertsTest {
       scrape.lines().filter(line -> !line.startsWith("#")).forEach(it -> scenes.append(series(it)));
       scenes.append("  promql_expr_test:\n");
       for (MatchResult alert :
-          Pattern.compile("- alert: (?!RegistrarAgents|RegistrarNoStandby)(.*)")
+          Pattern.compile("- alert: (?!RegistrarAgents|RegistrarNoStandby|RegistrarVoters)(.*)")
               .matcher(Files.readString(Promtool.ALERTS))
               .results()
               .toList()) {

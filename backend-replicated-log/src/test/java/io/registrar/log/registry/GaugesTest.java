@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,6 +58,18 @@ class GaugesTest {
       await(ensemble.member(1), it -> it.get("log_lag_3") >= 5 && it.get("log_lag_2") == 0);
       await(ensemble.member(1), it -> it.get("log_lag") >= 5);
       assertThat(ensemble.member(1).gauges().keySet()).isEqualTo(names);
+    }
+  }
+
+  @Test
+  void thoseThatTheAlertsAskForExist() throws Exception {
+    Path alerts = Path.of("../package/src/files/share/prometheus/registrar-alerts.yml");
+    Matcher asked =
+        Pattern.compile("registrar_storage_(log_\\w+)").matcher(Files.readString(alerts));
+    try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
+      assertThat(asked.results().map(match -> match.group(1)))
+          .isNotEmpty()
+          .isSubsetOf(ensemble.open(1, 1).gauges().keySet());
     }
   }
 

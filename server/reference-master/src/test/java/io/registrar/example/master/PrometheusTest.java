@@ -82,6 +82,7 @@ class PrometheusTest {
               .results()
               .map(MatchResult::group)
               .filter(name -> !name.startsWith("http_certificate")) // only with TLS
+              .filter(name -> !name.startsWith("registrar_storage_log_")) // only on the log
               .toList();
       assertThat(asked).hasSizeGreaterThan(9);
       assertThat(asked)
