@@ -35,9 +35,9 @@ record PostgresRecords(RegistryName registry) implements SqlRecords {
           select kind, id, value from registrar_record
           where name = ? and (kind, id) > (?, ?)
           order by kind, id limit ?) page) sized
-      where before < ? and
+      where before < ?
       """
-          + ReplicaCheck.ON_PRIMARY;
+          + ReplicaCheck.ALL_ROWS;
 
   static final String WRITE_JOURNAL =
       """

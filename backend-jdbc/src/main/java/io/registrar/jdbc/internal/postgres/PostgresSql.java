@@ -11,8 +11,8 @@ final class PostgresSql {
       case READ_HEAD ->
           // PostgreSQL shows a commit only after its sync.
           "select epoch, version, fence, header, system_id, timeline, true as durable"
-              + " from registrar_head where name = :name and "
-              + ReplicaCheck.ON_PRIMARY;
+              + " from registrar_head where name = :name"
+              + ReplicaCheck.ALL_ROWS;
       case CREATE_HEAD ->
           """
       insert into registrar_head (name, epoch, version, fence, header, owner, system_id, timeline)
@@ -42,15 +42,14 @@ final class PostgresSql {
       returning epoch, version, fence, header, system_id, timeline
       """;
       case NEXT_EPOCH ->
-          "select version from registrar_epoch where name = :name and epoch > :epoch and "
-              + ReplicaCheck.ON_PRIMARY
-              + " order by epoch limit 1";
+          "select version from registrar_epoch where name = :name and epoch > :epoch order by epoch"
+              + ReplicaCheck.ONE_ROW;
       case READ_LEASE ->
           """
       select term, holder, address, expires_at::text as lease_end from registrar_lease
-      where name = :name and expires_at > clock_timestamp() and
+      where name = :name and expires_at > clock_timestamp()
       """
-              + ReplicaCheck.ON_PRIMARY;
+              + ReplicaCheck.ALL_ROWS;
       case WIN_LEASE ->
           """
       insert into registrar_lease as held (name, term, holder, address, expires_at)

@@ -8,15 +8,16 @@ import java.sql.SQLException;
  * answer would pass for the current state, for a rollback or, if rows are missing, for damage.
  */
 final class ReplicaCheck {
-  private static final String MARK = "answered by a replica";
-
   /**
-   * A condition that holds on a primary, and raises an error on a replica: plain SQL can do that
-   * only by a cast that fails. Unlike a column, it also works if no row is found, because the
-   * server evaluates the subquery once, before the scan.
+   * Ends a query. A replica refuses the negative limit. Unlike a column, that also works if no row
+   * is found, and it costs less than a subquery.
    */
-  static final String ON_PRIMARY =
-      "(select case when pg_is_in_recovery() then '" + MARK + "' else 'true' end::boolean)";
+  static final String ALL_ROWS = " limit case when pg_is_in_recovery() then -1 end";
+
+  /** As {@link #ALL_ROWS}, in place of {@code limit 1}. */
+  static final String ONE_ROW = " limit case when pg_is_in_recovery() then -1 else 1 end";
+
+  private static final String NEGATIVE_LIMIT = "2201W";
 
   static final String ADVICE =
       "send all queries to the primary; in Pgpool, set"
@@ -24,9 +25,9 @@ final class ReplicaCheck {
 
   private ReplicaCheck() {}
 
-  /** Gives the condition's error its meaning, and returns any other as it is. */
+  /** Gives that refusal its meaning, and returns any other as it is. */
   static SQLException explained(SQLException e) {
-    if ("22P02".equals(e.getSQLState()) && String.valueOf(e.getMessage()).contains(MARK)) {
+    if (NEGATIVE_LIMIT.equals(e.getSQLState())) {
       return new UnfitServerException(
           UnfitServerException.Reason.NOT_PRIMARY,
           "a proxy has sent a read to a replica, whose answer may be out of date: have it "

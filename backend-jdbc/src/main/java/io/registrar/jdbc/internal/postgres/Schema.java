@@ -43,7 +43,7 @@ final class Schema {
 
   private static final String FIND = "select to_regclass('registrar_schema') is not null";
   private static final String VERSION =
-      "select version from registrar_schema where part = :part and " + ReplicaCheck.ON_PRIMARY;
+      "select version from registrar_schema where part = :part" + ReplicaCheck.ALL_ROWS;
   private static final String REMEMBER =
       """
       insert into registrar_schema (part, version) values (:part, :version)
