@@ -2,6 +2,8 @@ package io.registrar.example.scheduler;
 
 import io.registrar.Outcome;
 import io.registrar.record.AgentInfo;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -9,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 /** Parses console commands and formats their results. */
 final class Console {
   private static final AgentInfo HERE = new AgentInfo("localhost", 1, Map.of(), Map.of());
+  private static final String TOKEN = "[0-9]{1,18}";
   private final Scheduler scheduler;
 
   Console(Scheduler scheduler) {
@@ -18,12 +21,15 @@ final class Console {
   /** Runs a command, and blocks until its change is durable. */
   String answer(String line) throws InterruptedException, ExecutionException {
     String[] words = line.strip().split("\\s+");
+    if (words[0].equals("renew-all") && words.length > 1 && words.length % 2 == 1) {
+      return renewAll(words);
+    }
     return switch (words[0] + " " + (words.length - 1)) {
       case "worker 1" -> said(scheduler.register(words[1], HERE));
       case "next 1" -> said(scheduler.next(words[1]));
       case "lease 1" -> said(scheduler.lease(words[1]));
       case "renew 2" ->
-          words[2].matches("[0-9]{1,18}")
+          words[2].matches(TOKEN)
               ? said(scheduler.renew(words[1], Long.parseLong(words[2])))
               : "refused: '" + words[2] + "' is not a token";
       case "events 1" -> scheduler.eventsAfter(words[1]).toString();
@@ -33,8 +39,20 @@ final class Console {
           words[0].equals("submit") && words.length > 1
               ? said(scheduler.submit(line.strip().substring("submit ".length())))
               : "worker NAME | submit COMMAND | next NAME | done JOB NAME RESULT | jobs"
-                  + " | lease NAME | renew JOB TOKEN | events AFTER_ID";
+                  + " | lease NAME | renew JOB TOKEN | renew-all JOB TOKEN [JOB TOKEN]..."
+                  + " | events AFTER_ID";
     };
+  }
+
+  private String renewAll(String[] words) throws InterruptedException, ExecutionException {
+    List<RenewLease> renewals = new ArrayList<>();
+    for (int i = 2; i < words.length; i += 2) {
+      if (!words[i].matches(TOKEN)) {
+        return "refused: '" + words[i] + "' is not a token";
+      }
+      renewals.add(new RenewLease(words[i - 1], Long.parseLong(words[i])));
+    }
+    return said(scheduler.renewAll(renewals));
   }
 
   private static <R> String said(CompletableFuture<Outcome<R>> coming)

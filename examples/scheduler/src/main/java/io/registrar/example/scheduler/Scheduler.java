@@ -60,6 +60,10 @@ final class Scheduler {
     return perform(new RenewLease(job, token));
   }
 
+  CompletableFuture<Outcome<List<Lease>>> renewAll(List<RenewLease> renewals) {
+    return perform(new RenewLeases(renewals));
+  }
+
   /** The events after the one with this id, oldest first. */
   List<JobEvent> eventsAfter(String id) {
     return registrar.registry().after(JobEvent.TYPE, id).toList();

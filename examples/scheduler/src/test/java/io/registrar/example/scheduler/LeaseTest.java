@@ -68,6 +68,21 @@ class LeaseTest {
   }
 
   @Test
+  void anEndedLeaseDoesNotCostTheOthersTheirRenewal() {
+    Lease lease = registry.apply(new LeaseJob("ann")).orElseThrow();
+    var all =
+        new RenewLeases(
+            List.of(
+                new RenewLease("gone", 1),
+                new RenewLease(lease.job(), lease.token() - 1),
+                new RenewLease(lease.job(), lease.token())));
+    for (int i = 0; i < 10; i++) {
+      registry.clock().advance(Duration.ofSeconds(4));
+      assertThat(registry.apply(all)).map(Lease::token).containsExactly(lease.token());
+    }
+  }
+
+  @Test
   void aClientResumesAtTheNextLeader(@TempDir Path work) throws Exception {
     SharedMemory memory = new SharedMemory();
     SharedMemory link = memory.link();
