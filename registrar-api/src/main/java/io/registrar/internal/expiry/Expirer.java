@@ -98,6 +98,9 @@ public final class Expirer {
   /** A round that begins before this moment removes nothing. */
   private long pausedUntilNanos;
 
+  /** Until this moment, a backlog also pauses while the extension alone keeps a due lease. */
+  private long yieldsUntilNanos;
+
   /** The overdue records are not counted before this moment. */
   private long countAgainAtNanos;
 
@@ -122,6 +125,7 @@ public final class Expirer {
     this.writer = writer;
     countAgainAtNanos = nanoTime.getAsLong();
     pausedUntilNanos = countAgainAtNanos;
+    yieldsUntilNanos = countAgainAtNanos;
     size = PassSize.fitting(usual);
     rules.forEach(
         rule ->
@@ -169,7 +173,7 @@ public final class Expirer {
     }
     try {
       probeIfFailing();
-      if (nanoTime.getAsLong() - pausedUntilNanos < 0) {
+      if (isPaused()) {
         pass(List.of()); // only saves the measured time
       } else {
         removeDue();
@@ -182,6 +186,14 @@ public final class Expirer {
       LOG.debug("nothing has expired this time; the writer reports why", e);
     }
     countOverdue();
+  }
+
+  private boolean isPaused() {
+    long nowNanos = nanoTime.getAsLong();
+    return nowNanos - pausedUntilNanos < 0
+        || (nowNanos - yieldsUntilNanos < 0
+            && size.hasBacklog()
+            && queues.values().stream().anyMatch(ExpiryQueue::awaitsExtension));
   }
 
   /** Makes passes until one has had room for all that was due, or workers need a pause. */
@@ -198,6 +210,7 @@ public final class Expirer {
       if (removedRecords + failedRemovals > triedBefore && leases.getCount() > 0) {
         work = work.afterPass(TimeUnit.NANOSECONDS.toMillis(nowNanos - begunNanos));
         pausedUntilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(work.pauseMillis());
+        yieldsUntilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(work.longestPauseMillis());
       }
       arrivedRecords.clear();
       scan();
@@ -271,7 +284,11 @@ public final class Expirer {
     int step = queue.rule.operation().isPresent() ? 1 : size.recordsPerRemoval();
     for (int from = 0; from < due.size(); from += step) {
       var removal =
-          new Removal<>(queue, due.subList(from, Math.min(due.size(), from + step)), writer.end());
+          new Removal<>(
+              queue,
+              due.subList(from, Math.min(due.size(), from + step)),
+              clock.led(),
+              writer.end());
       sent.add(new Sent(removal, writer.submit(removal)));
     }
   }

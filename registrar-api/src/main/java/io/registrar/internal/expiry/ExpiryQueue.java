@@ -97,7 +97,11 @@ final class ExpiryQueue<V> {
   }
 
   /** A record's stamp and retention at the time when it was read. */
-  record Stamped(String id, Instant stamp, Duration retention) {}
+  record Stamped(String id, Instant stamp, Duration retention) {
+    boolean isWithin(Duration extension, Instant now) {
+      return Duration.between(stamp, now).minus(retention).compareTo(extension) <= 0;
+    }
+  }
 
   ExpiryQueue(ExpiryRule<V> rule, TermClock clock, Stalls stalls, ForeignCalls calls) {
     this.calls = calls;
@@ -303,8 +307,15 @@ final class ExpiryQueue<V> {
     }
   }
 
-  Duration extension() {
-    return stalls.extension(rule.type().kind());
+  Duration extension(long foundAtMillis) {
+    return stalls.extension(rule.type().kind(), foundAtMillis);
+  }
+
+  /** Whether records are due, and the extension keeps even the oldest. */
+  boolean awaitsExtension() {
+    Duration extension = extension(clock.led());
+    return !extension.isZero()
+        && due(1).stream().anyMatch(it -> it.isWithin(extension, clock.latest()));
   }
 
   boolean isInGrace() {

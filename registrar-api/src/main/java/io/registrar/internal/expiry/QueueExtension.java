@@ -1,39 +1,76 @@
 package io.registrar.internal.expiry;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
- * For how long one type's records outlast their retention, because a long queue may hold up their
- * renewals. Moments are milliseconds since the term began.
+ * For how long one type's records outlast their retention, because the queue may hold up their
+ * renewals. Step 5 of this package's Javadoc derives the numbers. Moments are milliseconds since
+ * the term began.
  *
- * @param thresholdMillis only a longer wait in the queue counts
- * @param waitMillis the longest wait that still counts, or 0 before the first
- * @param waitEndedAtMillis when that wait ended
- * @param endsAtMillis one threshold after the last wait that counted
+ * @param thresholdMillis the type's threshold T
+ * @param waits the longest wait that still counts, then the longest since that one, and so on. The
+ *     list is empty unless the first exceeds {@link #harmlessMillis}
  */
-record QueueExtension(
-    long thresholdMillis, long waitMillis, long waitEndedAtMillis, long endsAtMillis) {
-  /** How many turns in a long queue a renewal may need, since it can wait for others before it. */
+record QueueExtension(long thresholdMillis, List<Wait> waits) {
+  /** How many turns in the queue may lie between two renewals of a lease. */
   private static final int TURNS = 16;
 
+  /** The ends of waits are rounded up to this, so that a draining queue leaves few entries. */
+  private static final long STEP_MILLIS = 100;
+
+  record Wait(long millis, long endedAtMillis) {}
+
   static QueueExtension none(long thresholdMillis) {
-    return new QueueExtension(thresholdMillis, 0, 0, 0);
+    return new QueueExtension(thresholdMillis, List.of());
+  }
+
+  /** Waits up to this length fit into the retention, and begin no extension. */
+  static long harmlessMillis(long thresholdMillis) {
+    return thresholdMillis / 4;
+  }
+
+  /** The time between two renewals that is spent outside the queue: a pause, and the commits. */
+  static long outsideMillis(long thresholdMillis) {
+    return 2 * thresholdMillis;
+  }
+
+  /** The longest wait that would change nothing. While an extension lasts, short ones matter. */
+  long ignoredMillis() {
+    return waits.isEmpty() ? harmlessMillis(thresholdMillis) : 0;
   }
 
   QueueExtension afterWait(long millis, long nowMillis) {
-    if (millis <= thresholdMillis) {
-      return this;
+    // This wait must not revive one that was over before it began.
+    List<Wait> longer = new ArrayList<>(countingAt(nowMillis - millis));
+    longer.removeIf(it -> it.millis <= millis);
+    long endedAtMillis = nowMillis + Math.floorMod(-nowMillis, STEP_MILLIS);
+    if (longer.isEmpty()
+        ? millis > harmlessMillis(thresholdMillis)
+        : longer.get(longer.size() - 1).endedAtMillis < endedAtMillis) {
+      longer.add(new Wait(millis, endedAtMillis));
     }
-    // An earlier, longer wait counts until the renewals that it held up have had their turns.
-    boolean earlierCounts =
-        nowMillis < endsAtMillis
-            && millis < waitMillis
-            && nowMillis - waitEndedAtMillis <= TURNS * millis;
-    long untilMillis = nowMillis + thresholdMillis;
-    return earlierCounts
-        ? new QueueExtension(thresholdMillis, waitMillis, waitEndedAtMillis, untilMillis)
-        : new QueueExtension(thresholdMillis, millis, nowMillis, untilMillis);
+    return new QueueExtension(thresholdMillis, longer);
   }
 
-  long millisAt(long nowMillis) {
-    return nowMillis < endsAtMillis ? TURNS * waitMillis : 0;
+  /** The answer is safe once all waits that had begun at that moment have been noted. */
+  long millisAt(long momentMillis) {
+    List<Wait> counting = countingAt(momentMillis);
+    return counting.isEmpty() ? 0 : TURNS * counting.get(0).millis;
+  }
+
+  /** A wait counts until every living worker has had the time to renew after it. */
+  private List<Wait> countingAt(long momentMillis) {
+    long longestSinceMillis = 0;
+    int first = waits.size();
+    while (first > 0
+        && momentMillis - waits.get(first - 1).endedAtMillis
+            <= outsideMillis(thresholdMillis) + TURNS * longestSinceMillis) {
+      first--;
+      longestSinceMillis = waits.get(first).millis;
+    }
+    return longestSinceMillis > harmlessMillis(thresholdMillis)
+        ? waits.subList(first, waits.size())
+        : List.of();
   }
 }

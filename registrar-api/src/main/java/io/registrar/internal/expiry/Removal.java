@@ -18,10 +18,12 @@ import java.util.function.Function;
  * changed meanwhile stays, and so does one whose renewal a long queue may have held up. All stay if
  * a stall has begun their grace anew.
  *
+ * @param foundAtMillis when they were found due, in the term's time
  * @param termEnd completes when the registrar that runs this has ended
  * @param <V> the type of the values
  */
-record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due, CompletableFuture<?> termEnd)
+record Removal<V>(
+    ExpiryQueue<V> queue, List<Stamped> due, long foundAtMillis, CompletableFuture<?> termEnd)
     implements DraftOperation<Integer> {
   /**
    * The removals whose operation is running. An operation that blocks outlasts its term. It would
@@ -35,20 +37,15 @@ record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due, CompletableFuture<?> 
     if (queue.isInGrace()) {
       return 0;
     }
-    Duration extension = queue.extension();
+    Duration extension = queue.extension(foundAtMillis);
     int removed = 0;
     for (Stamped one : due) {
-      if ((extension.isZero() || lateness(edit, one).compareTo(extension) > 0)
-          && isUnchanged(edit, one)) {
+      if ((extension.isZero() || !one.isWithin(extension, edit.now())) && isUnchanged(edit, one)) {
         remove(edit, one);
         removed++;
       }
     }
     return removed;
-  }
-
-  private static Duration lateness(Draft edit, Stamped one) {
-    return Duration.between(one.stamp(), edit.now()).minus(one.retention());
   }
 
   private void remove(Draft edit, Stamped one) throws Refusal {

@@ -30,12 +30,20 @@ record RoundWork(
     return totalMillis < lowestThresholdMillis;
   }
 
-  /**
-   * The pause outlasts any {@link QueueExtension} that this round has caused. A pass causes one
-   * only for the types whose threshold it exceeds.
-   */
+  /** The time that workers get to catch up. */
   long pauseMillis() {
     long enough = Math.min(highestThresholdMillis, Math.max(CATCH_UP_MILLIS, longestPassMillis));
     return Math.min(totalMillis, enough + BETWEEN_ROUNDS_MILLIS);
+  }
+
+  /**
+   * Outlasts any {@link QueueExtension} that this round has caused, if the queue is otherwise
+   * short. A backlog that went on sooner would renew the extension, and so keep dead workers'
+   * leases.
+   */
+  long longestPauseMillis() {
+    // A pass causes an extension only for the types whose threshold is below four times its length.
+    long thresholdMillis = Math.min(highestThresholdMillis, 4 * longestPassMillis);
+    return QueueExtension.outsideMillis(thresholdMillis) + 2 * BETWEEN_ROUNDS_MILLIS;
   }
 }

@@ -30,7 +30,9 @@ public final class Stalls {
   private final LongSupplier heldUpMillis;
   private final LongSupplier nanoTime;
   private final Map<String, Grace> graces = new HashMap<>();
-  private final long lowestThresholdMillis;
+
+  /** A wait in the queue up to this length changes no extension, and so need not take the lock. */
+  private volatile long ignoredMillis;
 
   /** True from a failed write until the next commit. It changes only under the lock. */
   private volatile boolean writesFail;
@@ -79,8 +81,6 @@ public final class Stalls {
       }
     }
     graces.forEach((kind, it) -> extensions.put(kind, QueueExtension.none(it.thresholdMillis)));
-    lowestThresholdMillis =
-        graces.values().stream().mapToLong(it -> it.thresholdMillis).min().orElse(0);
   }
 
   public boolean anyTypeHasGrace() {
@@ -104,7 +104,7 @@ public final class Stalls {
     long submittedNanos = nanoTime.getAsLong();
     return edit -> {
       long millis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - submittedNanos);
-      if (millis > lowestThresholdMillis) {
+      if (millis > ignoredMillis) {
         noteQueued(millis);
       }
       return operation.perform(edit);
@@ -114,13 +114,20 @@ public final class Stalls {
   private synchronized void noteQueued(long millis) {
     if (countsWaits) {
       extensions.replaceAll((kind, it) -> it.afterWait(millis, clock.led()));
+      ignoredMillis =
+          extensions.values().stream().mapToLong(QueueExtension::ignoredMillis).min().orElse(0);
     }
   }
 
-  /** For how long the records of a kind now outlast their retention. */
-  synchronized Duration extension(String kind) {
+  /**
+   * For how long those records of a kind now outlast their retention that were found due at that
+   * moment. The time since then is added, because renewals may have spent it behind the removal,
+   * where their wait is not yet known.
+   */
+  synchronized Duration extension(String kind, long foundAtMillis) {
     QueueExtension extension = extensions.get(kind);
-    return Duration.ofMillis(extension == null ? 0 : extension.millisAt(clock.led()));
+    long millis = extension == null ? 0 : extension.millisAt(foundAtMillis);
+    return Duration.ofMillis(millis == 0 ? 0 : millis + clock.led() - foundAtMillis);
   }
 
   /** The longest waits that the workers of these kinds outlast. */

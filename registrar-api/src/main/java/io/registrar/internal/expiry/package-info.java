@@ -9,8 +9,17 @@
  *
  * <h2>Why a living worker keeps its lease</h2>
  *
- * <p>Let R and G be 4 s or more. The worker renews at least once in each T, and repeats a failed
- * renewal at once. Its requests reach the registrar, and it needs less than G to find a new leader.
+ * <p>Let R and G be 4 s or more. A <em>turn</em> is one request's wait in the queue. A renewal
+ * needs a turn of its own, and one for each request that it must follow: the worker's other
+ * renewals, and those ahead of it on the application's request thread. The promise has these
+ * conditions:
+ *
+ * <ul>
+ *   <li>At most 8 turns lie between two renewals of a lease.
+ *   <li>All other time between them is at most 2 T. That is a pause of T, and another T for the
+ *       network, the commits of those turns, and the hiccups and failures that are no stall.
+ *   <li>After a takeover or a stall, the worker renews each lease within G.
+ * </ul>
  *
  * <ol>
  *   <li><b>A lease is due only once its stamp is R old</b> ({@code TimeEvidence}), so a renewal may
@@ -23,14 +32,17 @@
  *       anew at its end.
  *   <li><b>If writes fail</b>, those times add up, and fade while writes work ({@code FailureSum}).
  *       A sum below T fits into the margin. A sum of T is a stall, which ends with the next commit.
- *   <li><b>If operations wait in the queue</b> for longer than T, the retention is extended by 16
- *       times that wait ({@code QueueExtension}). A renewal may have to wait for others on the
- *       application's request thread, each of which waits in the queue, and this covers 16 such
- *       waits. <b>This step is no proof:</b> the extension ends one T after the last long wait, and
- *       a renewal that is then still held up outside the registrar can come too late.
+ *   <li><b>If operations wait in the queue</b>, let W be the longest turn since the last renewal.
+ *       With n turns, the lease is at most 2 T + n W old. While W is at most T/4, 8 turns fit into
+ *       R, and so would 12 whose commits took no time. A longer wait extends the retention by 16 W,
+ *       which covers 16 turns ({@code QueueExtension}). That extension lasts long enough: if V is
+ *       the longest wait after it, the renewal comes within 2 T + 16 V, and only then is W
+ *       forgotten. It also begins early enough: a removal judges a lease as of the moment when it
+ *       was queued, and every wait that had begun by then is ahead of it, and so is known.
  *   <li><b>Expiry's own work</b> starts no further pass once its round has spent the lowest T of
  *       all types on removals. It pauses after each round, at most for as long as it has worked
- *       ({@code RoundWork}). Renewals catch up meanwhile.
+ *       ({@code RoundWork}). Renewals catch up meanwhile. Its passes make callers wait too, so a
+ *       backlog pauses for up to 2 T + 2 s while only the extension keeps a due lease.
  * </ol>
  *
  * <h2>When a dead worker's lease goes, at the latest</h2>
@@ -40,12 +52,14 @@
  * gone      = removable + D + N (1 s + 3 D)
  * </pre>
  *
- * <p>W is 0 if no operation has waited in the queue for longer than T during the last T. Otherwise
- * it is the longest wait since it was last 0. D is the longest round, which without a backlog is
- * one wait in the queue and one commit. N is the number of rounds that this lease and the older due
- * ones of its type need. A round has room for 500 leases or more, unless the storage or the queue
- * is small ({@code PassSize}), so N is 1 unless more have died at once. A new term first reads all
- * leases, 20,000 in each pass, and those rounds count too.
+ * <p>W is the longest wait in the queue that step 5 has not forgotten, or 0 if that is at most T/4.
+ * So W is 0 once no operation has waited for 2 T, or none for longer than T/4 during 6 T; add 0.1 s
+ * for rounding. D is the longest round, which without a backlog is one wait in the queue and one
+ * commit. N is the number of rounds that this lease and the older due ones of its type need. A
+ * round has room for 500 leases or more, unless the storage or the queue is small ({@code
+ * PassSize}), so N is 1 unless more have died at once. A new term first reads all leases, 20,000 in
+ * each pass, and those rounds count too. With several types of lease and a backlog, each round may
+ * also follow the pause of step 6 for another type.
  *
  * <p>R is the true time if another machine's clock has vouched for the stamp. Otherwise it counts
  * only while masters lead, so add any time without a leader, and the end of a term that its leader

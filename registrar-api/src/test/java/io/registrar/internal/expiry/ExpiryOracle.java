@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
 
@@ -26,6 +27,8 @@ final class ExpiryOracle {
   private final Set<Integer> termsWithWrongWall = new HashSet<>();
   private final Map<String, Integer> expired = new HashMap<>();
 
+  private Optional<LeasePromise> promise = Optional.empty();
+
   /** What a commit did to a record that expires. */
   sealed interface Change {}
 
@@ -45,7 +48,10 @@ final class ExpiryOracle {
   void committed(List<Change> changes) {
     for (Change change : changes) {
       if (change instanceof Write write) {
-        present.put(write.key, write);
+        Write last = present.put(write.key, write);
+        if (last != null) {
+          promise.ifPresent(it -> it.renewed(last, write.at));
+        }
       } else if (change instanceof Expiry expiry) {
         judge(present.get(expiry.key), expiry);
         present.remove(expiry.key);
@@ -55,7 +61,8 @@ final class ExpiryOracle {
   }
 
   private void judge(Write last, Expiry expiry) {
-    if (living.contains(expiry.key)) {
+    if (living.contains(expiry.key)
+        && promise.filter(it -> it.excusesLoss(last, expiry.at)).isEmpty()) {
       throw new AssertionError("rule 5: a living worker has lost " + last + ", at " + expiry.at);
     }
     long early = last.retention - (expiry.at - last.at);
@@ -95,6 +102,11 @@ final class ExpiryOracle {
   /** This term has seen the right time after that moment, and has had time to store its lags. */
   void lagsKnown(int term, long until) {
     lagsKnownUntil.put(term, until);
+  }
+
+  /** Without conditions, no living worker may lose a lease. */
+  void promiseOnly(LeasePromise conditions) {
+    promise = Optional.of(conditions);
   }
 
   void wallIsWrong(int term) {

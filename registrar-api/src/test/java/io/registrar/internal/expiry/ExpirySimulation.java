@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -77,6 +78,8 @@ final class ExpirySimulation {
   final Random random;
   final ExpiryOracle oracle = new ExpiryOracle();
   final SimulatedWorkers workers;
+  final LeasePromise promise;
+  private final List<Consumer<SimulatedStalls>> inEachTerm = new ArrayList<>();
   private final Set<With> with;
   private final Timeline time = new Timeline();
   private final Map<RecordKey, Long> retentions = new HashMap<>();
@@ -94,15 +97,50 @@ final class ExpirySimulation {
   private long begun;
 
   ExpirySimulation(Random random, long leaseSeconds, long sessionSeconds, With... with) {
+    this(
+        random, leaseSeconds, sessionSeconds, random.nextLong(4, 13), random.nextLong(4, 16), with);
+  }
+
+  private ExpirySimulation(
+      Random random,
+      long leaseSeconds,
+      long sessionSeconds,
+      long retentionSeconds,
+      long graceSeconds,
+      With[] with) {
     this.random = random;
     this.with = Set.of(with);
     clients = new SimulatedClients(random, time, retentions, leaseSeconds, sessionSeconds);
-    workers = new SimulatedWorkers(random, time, oracle.living(), retentions);
+    workers =
+        new SimulatedWorkers(
+            random, time, oracle.living(), retentions, retentionSeconds, graceSeconds);
+    promise = new LeasePromise(time, workers);
     agents = new SimulatedAgents(random, time);
     usual =
         new BatchSize(
             1 << 20,
             this.with.contains(With.MASS_DEATH) ? random.nextInt(20, 600) : random.nextInt(1, 6));
+  }
+
+  /** A simulation whose workers' type has this retention and this grace. */
+  static ExpirySimulation ofLeases(
+      Random random, long retentionSeconds, long graceSeconds, With... with) {
+    return new ExpirySimulation(random, 3, 12, retentionSeconds, graceSeconds, with);
+  }
+
+  /** Adds workers that may lose a lease outside the promise's conditions, and some that die. */
+  void renewInTurn(WorkersInTurn.Shape shape) {
+    oracle.promiseOnly(promise);
+    inEachTerm(
+        stalls -> {
+          promise.termBegins();
+          new WorkersInTurn(shape, time, writer, workers, promise).start(random);
+          workers.keepDying(writer);
+        });
+  }
+
+  void inEachTerm(Consumer<SimulatedStalls> start) {
+    inEachTerm.add(start);
   }
 
   /** For how long all leaders together have led. */
@@ -144,6 +182,7 @@ final class ExpirySimulation {
     writer = new SimulatedWriter(time, oracle, records, term.commitMillis);
     deadline = new LeaseDeadline(workers, usual.keys());
     deadline.graceBegins(led());
+    writer.onWait(millis -> deadline.callerWaited(millis, led()));
     long onExpiry = with.contains(With.MASS_DEATH) ? random.nextLong(1, 21) : 0;
     var library = new TermUnderTest(types, usual, wall, nanoTime, writer, ++terms, onExpiry);
     surround(wall, library.ages(), library::afterOperation);
@@ -178,12 +217,14 @@ final class ExpirySimulation {
     if (with.contains(With.WORKERS)) {
       workers.start(writer);
     }
-    // Failures end only with a commit, which the next round makes. Hiccups begin no grace.
+    // Failures end only with a commit, which the next round makes. Hiccups alone begin no grace.
     LongConsumer endsIn =
-        with.contains(With.STALLS)
+        with.contains(With.STALLS) || !inEachTerm.isEmpty()
             ? millis -> deadline.graceBegins(led() + millis + 1_200)
             : millis -> {};
-    SimulatedStalls stalls = new SimulatedStalls(random, time, writer, workers.line(), endsIn);
+    SimulatedStalls stalls =
+        new SimulatedStalls(random, time, writer, workers.line(), endsIn, promise);
+    inEachTerm.forEach(start -> start.accept(stalls));
     if (with.contains(With.SHARED_THREADS)) {
       workers.startOnSharedThreads(writer);
     }
@@ -216,7 +257,7 @@ final class ExpirySimulation {
         long roundBegun = time.now();
         var dead = oracle.deadLeases();
         library.round();
-        deadline.roundTook(time.now() - roundBegun, writer.longestWaitInQueue());
+        deadline.roundTook(time.now() - roundBegun);
         // A leader that is killed or stalled at its end cannot save how old its leases are.
         deadline.requireMet(
             dead.stream().filter(it -> it.term() > lastUnsavedTerm).toList(), led());

@@ -1,11 +1,10 @@
 package io.registrar.internal.expiry;
 
+import static io.registrar.internal.expiry.Seeds.forEachSeed;
+import static io.registrar.internal.expiry.Seeds.pick;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import io.registrar.fixture.junit.Search;
-import io.registrar.fixture.junit.ThisRun;
 import io.registrar.internal.expiry.ExpirySimulation.Clocks;
 import io.registrar.internal.expiry.ExpirySimulation.End;
 import io.registrar.internal.expiry.ExpirySimulation.Term;
@@ -15,21 +14,14 @@ import io.registrar.record.AuditEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /**
- * The rules of {@code docs/expiry-rules.md}, over seeded histories; {@code -Dexpiry.seed} and
- * {@code -Dexpiry.count} choose them. {@link ExpiryOracle} checks at each removal that nothing goes
- * early.
+ * The rules of {@code docs/expiry-rules.md}, over {@linkplain Seeds seeded histories}. {@link
+ * ExpiryOracle} checks at each removal that nothing goes early.
  */
 class ExpirySimulationTest {
-  private static final long FIRST = Long.getLong("expiry.seed", 1);
-  private static final Logger LIBRARY = (Logger) LoggerFactory.getLogger("io.registrar.internal");
 
   /** Each list holds for a whole history, because a stamp outlasts its term. */
   private static final List<List<Clocks>> FAULTS =
@@ -40,16 +32,6 @@ class ExpirySimulationTest {
           List.of(Clocks.TWO_RIGHT, Clocks.WALL_WRONG_OF_TWO, Clocks.WALL_WRONG));
 
   private static final List<Clocks> RIGHT = List.of(Clocks.ONE_RIGHT, Clocks.TWO_RIGHT);
-
-  @BeforeAll
-  static void quiet() {
-    LIBRARY.setLevel(Level.ERROR);
-  }
-
-  @AfterAll
-  static void loudAgain() {
-    LIBRARY.setLevel(null);
-  }
 
   @Test
   @Search
@@ -240,21 +222,5 @@ class ExpirySimulationTest {
 
   private static long downtime(Random random) {
     return random.nextLong(pick(random, List.of(50L, 50L, 5_000L, Duration.ofDays(1).toMillis())));
-  }
-
-  private static void forEachSeed(int usually, Consumer<Random> history) {
-    long count = Long.getLong("expiry.count", ThisRun.cases(usually / 5, usually));
-    for (long seed = FIRST; seed < FIRST + count; seed++) {
-      try {
-        history.accept(new Random(new Random(seed).nextLong()));
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError(
-            "-Dexpiry.count=1 -Dexpiry.seed=" + seed + ": " + e.getMessage(), e);
-      }
-    }
-  }
-
-  private static <T> T pick(Random random, List<T> choices) {
-    return choices.get(random.nextInt(choices.size()));
   }
 }

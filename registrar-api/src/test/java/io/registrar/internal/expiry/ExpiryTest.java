@@ -164,7 +164,7 @@ class ExpiryTest {
     ExpiryQueue<Lease> queue = queueAt(later, any -> HOUR);
     queue.catchUp(records);
     Draft edit = new Draft(with(records, "a", later), Principal.MASTER, later, ages);
-    new Removal<>(queue, queue.due(10), new CompletableFuture<>()).perform(edit);
+    new Removal<>(queue, queue.due(10), 0, new CompletableFuture<>()).perform(edit);
     assertThat(edit.records().all(type)).map(Lease::id).containsExactly("a");
   }
 
@@ -299,7 +299,7 @@ class ExpiryTest {
                     : Duration.ofSeconds(Long.parseLong(it.id())));
     queue.catchUp(records);
     Draft edit = new Draft(records, Principal.MASTER, later.instant(), ages);
-    new Removal<>(queue, queue.due(10), new CompletableFuture<>()).perform(edit);
+    new Removal<>(queue, queue.due(10), 0, new CompletableFuture<>()).perform(edit);
     assertThat(edit.records().all(type)).map(Lease::id).containsExactly("ever");
   }
 

@@ -13,6 +13,7 @@ final class LeaseDeadline {
   private final long leasesPerRound;
   private long graceBegun;
   private long longestWait;
+  private long quietFrom;
   private long longestRound;
   private long mostDead;
 
@@ -27,9 +28,15 @@ final class LeaseDeadline {
     graceBegun = Math.max(graceBegun, at);
   }
 
-  void roundTook(long millis, long longestWaitInQueue) {
+  void callerWaited(long millis, long until) {
+    if (millis > threshold / 4) {
+      longestWait = Math.max(longestWait, millis);
+      quietFrom = until + 6 * threshold + 100;
+    }
+  }
+
+  void roundTook(long millis) {
     longestRound = Math.max(longestRound, millis);
-    longestWait = longestWaitInQueue > threshold ? longestWaitInQueue : 0;
   }
 
   void requireMet(List<ExpiryOracle.Write> dead, long led) {
@@ -43,10 +50,9 @@ final class LeaseDeadline {
   }
 
   private long of(ExpiryOracle.Write renewal) {
-    long removable =
-        Math.max(
-            renewal.led() + renewal.retention() + Math.max(4_000, 16 * longestWait),
-            graceBegun + grace);
+    long due = renewal.led() + renewal.retention();
+    long extended = Math.min(due + 16 * longestWait, quietFrom);
+    long removable = Math.max(Math.max(due + 4_000, extended), graceBegun + grace);
     long rounds = (mostDead + leasesPerRound - 1) / leasesPerRound;
     return removable + longestRound + rounds * (1_000 + 3 * longestRound);
   }

@@ -1,11 +1,17 @@
 package io.registrar.internal.expiry;
 
+import java.util.List;
 import java.util.Random;
 import java.util.function.LongConsumer;
 
 /** The times within a term in which its leader can take no writes. */
 record SimulatedStalls(
-    Random random, Timeline time, SimulatedWriter writer, long line, LongConsumer endsIn) {
+    Random random,
+    Timeline time,
+    SimulatedWriter writer,
+    long line,
+    LongConsumer endsIn,
+    LeasePromise promise) {
   private enum Kind {
     PAUSE,
     BLOCKED_OPERATION,
@@ -49,13 +55,36 @@ record SimulatedStalls(
   }
 
   void longQueue() {
-    for (long queued = 0; queued < line + 500; queued += 100) {
-      keepCalling();
+    queue(line + 500, 100, Integer.MAX_VALUE);
+  }
+
+  /** A queue that is in turn empty, near a quarter of the line, near the line, and far above it. */
+  void changingQueue() {
+    long near = Seeds.pick(random, List.of(0L, line / 4, line / 2, line, 3 * line));
+    long lasting = random.nextLong(1_000, random.nextBoolean() ? 8_000 : 60_000);
+    queue(near * random.nextLong(60, 141) / 100, random.nextLong(30, 130), lasting);
+    time.after(lasting, this::changingQueue);
+  }
+
+  /** Callers keep so much work in the queue. */
+  void queue(long millis, long eachMillis, long lastingMillis) {
+    for (long queued = 0; queued < millis; queued += eachMillis) {
+      keepCalling(eachMillis, time.now() + lastingMillis);
     }
   }
 
-  private void keepCalling() {
-    writer.submitIfRoom(writer.taking(100)).thenRun(this::keepCalling);
+  private void keepCalling(long millis, long until) {
+    if (time.now() < until) {
+      writer
+          .submitAndWait(writer.taking(millis))
+          .whenComplete(
+              (outcome, failure) ->
+                  time.after(failure == null ? 0 : 500, () -> keepCalling(millis, until)));
+    }
+  }
+
+  void outage(long millis) {
+    stall(Kind.OUTAGE, millis);
   }
 
   private void flap(int times) {
@@ -72,6 +101,9 @@ record SimulatedStalls(
 
   private void stall(Kind kind, long millis) {
     endsIn.accept(millis);
+    if (kind == Kind.PAUSE || kind == Kind.BLOCKED_OPERATION) {
+      promise.writesWait(millis);
+    }
     switch (kind) {
       case PAUSE -> time.freeze(millis);
       case BLOCKED_OPERATION -> writer.block(millis);

@@ -28,15 +28,20 @@ final class SimulatedWorkers {
   private int workers;
 
   SimulatedWorkers(
-      Random random, Timeline time, Set<RecordKey> living, Map<RecordKey, Long> retentions) {
+      Random random,
+      Timeline time,
+      Set<RecordKey> living,
+      Map<RecordKey, Long> retentions,
+      long retentionSeconds,
+      long graceSeconds) {
     this.random = random;
     this.time = time;
     this.living = living;
     this.retentions = retentions;
-    retention = 1_000 * random.nextLong(4, 13);
+    retention = 1_000 * retentionSeconds;
     type =
-        SimulatedClients.expiring(KIND, retention / 1_000)
-            .withGrace(Duration.ofSeconds(random.nextLong(4, 16)));
+        SimulatedClients.expiring(KIND, retentionSeconds)
+            .withGrace(Duration.ofSeconds(graceSeconds));
   }
 
   /** The longest stall that is a hiccup. It is also the pause between two renewals. */
@@ -99,6 +104,23 @@ final class SimulatedWorkers {
       retentions.put(type.key("dead" + i), retention);
       writer.submit(stamp("dead" + i));
     }
+  }
+
+  /** Now and then, a worker takes a lease and dies at once. */
+  void keepDying(SimulatedWriter writer) {
+    time.repeat(
+        () -> random.nextLong(15_000),
+        () -> {
+          String id = "died" + time.now();
+          retentions.put(type.key(id), retention);
+          writer.submit(stamp(id));
+        });
+  }
+
+  DraftOperation<Boolean> ofALivingWorker(String id) {
+    living.add(type.key(id));
+    retentions.put(type.key(id), retention);
+    return stamp(id);
   }
 
   private DraftOperation<Boolean> stamp(String id) {

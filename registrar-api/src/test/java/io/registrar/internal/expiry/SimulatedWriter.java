@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /** One term's queue and group commit, in the time of a simulation. */
@@ -37,20 +38,18 @@ final class SimulatedWriter {
   private long failingUntil;
   private long fullUntil;
   private long spent;
-  private long longestWait;
+  private LongConsumer onWait = millis -> {};
   private boolean ended;
 
   /** Whoever waits for it lets the simulation go on meanwhile. */
   private final class Queued<R> extends CompletableFuture<Outcome<R>> {
     final DraftOperation<R> operation;
-    final long submitted = time.now();
 
     Queued(DraftOperation<R> operation) {
       this.operation = operation;
     }
 
     Runnable decide(Draft edit) throws Refusal {
-      longestWait = Math.max(longestWait, time.now() - submitted);
       R result = operation.perform(edit);
       boolean changed = edit.isChanged();
       return () ->
@@ -112,13 +111,27 @@ final class SimulatedWriter {
     fullUntil = Math.max(fullUntil, time.now() + millis);
   }
 
+  /** As a caller that gives up if an operation blocks. */
   <R> CompletableFuture<Outcome<R>> submitIfRoom(DraftOperation<R> operation) {
-    if (time.now() >= Math.max(fullUntil, blockedUntil)) {
-      return submit(stalls.map(it -> it.measuringQueue(operation)).orElse(operation));
-    }
-    if (time.now() < fullUntil) { // otherwise the caller waits for the block, and then gives up
+    return fullUntil <= time.now() && time.now() < blockedUntil ? busy() : submitAndWait(operation);
+  }
+
+  /** As a caller without a timeout. */
+  <R> CompletableFuture<Outcome<R>> submitAndWait(DraftOperation<R> operation) {
+    if (time.now() < fullUntil) {
       stalls.ifPresent(Stalls::failed);
+      return busy();
     }
+    long submitted = time.now();
+    DraftOperation<R> seen =
+        edit -> {
+          onWait.accept(time.now() - submitted);
+          return operation.perform(edit);
+        };
+    return submit(stalls.map(it -> it.measuringQueue(seen)).orElse(seen));
+  }
+
+  private static <R> CompletableFuture<R> busy() {
     return CompletableFuture.failedFuture(TopPackage.access().busy("no room"));
   }
 
@@ -126,8 +139,9 @@ final class SimulatedWriter {
     return records;
   }
 
-  long longestWaitInQueue() {
-    return longestWait;
+  /** Tells of each wait of a caller in the queue, at its end. */
+  void onWait(LongConsumer listener) {
+    onWait = listener;
   }
 
   boolean isIdle() {

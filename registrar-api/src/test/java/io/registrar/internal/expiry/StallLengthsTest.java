@@ -95,7 +95,7 @@ class StallLengthsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4, 0", "6, 96"})
+  @CsvSource({"1, 0", "2, 32", "4, 64", "6, 96"})
   void aLongQueueKeepsALeaseForSixteenTimesTheWait(int wait, int extension) {
     for (int i = 0; i < 2 * wait; i++) {
       queueAgainAndAgain(500);

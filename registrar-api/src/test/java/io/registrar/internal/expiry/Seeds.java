@@ -1,0 +1,39 @@
+package io.registrar.internal.expiry;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import io.registrar.fixture.junit.ThisRun;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The histories that a test tries; {@code -Dexpiry.seed} and {@code -Dexpiry.count} choose them.
+ */
+final class Seeds {
+  private static final long FIRST = Long.getLong("expiry.seed", 1);
+
+  private static final Logger LIBRARY = (Logger) LoggerFactory.getLogger("io.registrar.internal");
+
+  private Seeds() {}
+
+  static void forEachSeed(int usually, Consumer<Random> history) {
+    long count = Long.getLong("expiry.count", ThisRun.cases(usually / 5, usually));
+    for (long seed = FIRST; seed < FIRST + count; seed++) {
+      LIBRARY.setLevel(Level.ERROR);
+      try {
+        history.accept(new Random(new Random(seed).nextLong()));
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError(
+            "-Dexpiry.count=1 -Dexpiry.seed=" + seed + ": " + e.getMessage(), e);
+      } finally {
+        LIBRARY.setLevel(null);
+      }
+    }
+  }
+
+  static <T> T pick(Random random, List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}
