@@ -119,7 +119,8 @@ class ExpirySimulationTest {
   @Test
   @Search
   void burstsOfOperationsTakeNoLivingLeaseAndKeepNoDeadOne() {
-    withBacklog(30_000, With.WORKERS, With.SHARED_THREADS, With.BURSTS);
+    // Two bursts of 15 s may follow each other within an extension, which then lasts 7 s more.
+    withBacklog(45_000, With.WORKERS, With.SHARED_THREADS, With.BURSTS);
   }
 
   @Test
