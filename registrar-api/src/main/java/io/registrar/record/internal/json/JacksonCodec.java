@@ -100,7 +100,7 @@ public final class JacksonCodec<V> {
       byte[] known = JsonMapping.write(writer, value);
       return previous == null ? known : keepUnknown(known, previous);
     } catch (IOException e) {
-      throw new IllegalArgumentException(explain(e), e);
+      throw new IllegalArgumentException(IncomparableKeys.reword(explain(e)), e);
     }
   }
 
@@ -172,7 +172,7 @@ public final class JacksonCodec<V> {
     String what =
         e instanceof ValueInstantiationException && e.getCause() != null
             ? String.valueOf(e.getCause().getMessage())
-            : e.getOriginalMessage();
+            : String.valueOf(e.getOriginalMessage());
     if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
       return mapping.getPath().stream().map(JacksonCodec::step).collect(Collectors.joining("."))
           + ": "
