@@ -64,7 +64,7 @@ class WritingABackendTest {
   void thePomOfThePageNamesTheVersionsOfThisBuild() throws Exception {
     String parent = Files.readString(Path.of("..", "pom.xml"));
     String pom = blocks("xml").get(0);
-    assertThat(parent).contains("<junit.version>" + version(pom, "junit-jupiter") + "<");
+    assertThat(parent).contains("<junit.version>" + version(pom, "junit-bom") + "<");
     for (String module : new String[] {"registrar-api", "tck"}) {
       assertThat(parent).contains("<revision>" + version(pom, module) + "</revision>");
     }
