@@ -22,10 +22,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
 
@@ -43,16 +48,25 @@ class SecondElectorOnBootTest {
 
   record Injected(LeaderElector plain, LeaderElector qualified) {}
 
-  static class Beside {
-    final CompletableFuture<Registrar> led = new CompletableFuture<>();
-
+  static class Archive {
     @Bean(defaultCandidate = false)
+    @Lazy
     LeaderElector archive() {
       return LeaderElector.on("in_memory", Path.of("archive"), Map.of())
           .name("archive")
           .types(Job.TYPE)
           .start();
     }
+
+    @Bean
+    ApplicationListener<ApplicationStartedEvent> startArchive(
+        @Qualifier("archive") ObjectProvider<LeaderElector> archive) {
+      return started -> archive.getObject();
+    }
+  }
+
+  static class Beside {
+    final CompletableFuture<Registrar> led = new CompletableFuture<>();
 
     @Bean
     Injected injected(LeaderElector plain, @Qualifier("archive") LeaderElector qualified) {
@@ -86,7 +100,7 @@ class SecondElectorOnBootTest {
   void oneThatIsNoDefaultCandidateLeavesTheStarterOn() throws Exception {
     Injected electors;
     try (var context =
-        application(Beside.class, Notes.class)
+        application(Archive.class, Beside.class, Notes.class)
             .run(
                 "--server.address=127.0.0.1",
                 "--server.port=0",
@@ -108,6 +122,30 @@ class SecondElectorOnBootTest {
     }
     assertThat(electors.qualified().ended()).succeedsWithin(PATIENCE);
     assertThat(log.list).isEmpty();
+  }
+
+  /** A training run exits during the refresh. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void itStartsAfterTheRefreshAlthoughNoBeanUsesIt(boolean lazy) {
+    var startedInRefresh = new CompletableFuture<Boolean>();
+    try (var context =
+        application(Archive.class)
+            .web(WebApplicationType.NONE)
+            .lazyInitialization(lazy)
+            .initializers(
+                starting ->
+                    starting.addApplicationListener(
+                        event -> {
+                          if (event instanceof ContextRefreshedEvent) {
+                            startedInRefresh.complete(
+                                starting.getBeanFactory().containsSingleton("archive"));
+                          }
+                        }))
+            .run()) {
+      assertThat(startedInRefresh).isCompletedWithValue(false);
+      assertThat(context.getBeanFactory().containsSingleton("archive")).isTrue();
+    }
   }
 
   @Test
