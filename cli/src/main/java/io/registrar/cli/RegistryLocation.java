@@ -11,6 +11,7 @@ import io.registrar.disk.FlagLine;
 import io.registrar.disk.internal.Directories;
 import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
+import io.registrar.internal.TargetName;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Capability;
@@ -126,6 +127,11 @@ public final class RegistryLocation {
   /** Sets an option with which the storage will be opened, whatever was given for it. */
   public void override(String option, String value) {
     overrides.put(option, value);
+  }
+
+  /** The value of {@code --registry}. */
+  public String storageName() throws CannotRunException {
+    return storage.provider().name();
   }
 
   /** Whether a storage was given. */
@@ -318,14 +324,24 @@ public final class RegistryLocation {
     return json;
   }
 
+  /** The name that a registry gets here when it comes from that location. */
+  public TargetName nameAfterMove(RegistryLocation source) {
+    return new TargetName(Optional.of(source.name()), name());
+  }
+
+  /** The name that a registry gets here when it comes from a snapshot, which records none. */
+  public TargetName nameAfterRestore() {
+    return new TargetName(Optional.empty(), name());
+  }
+
   /** This location as an endpoint of a migration. */
-  public RegistryMove.Place place() throws CannotRunException {
-    return new RegistryMove.Place(storage.provider().name(), flags());
+  public RegistryMove.Place place(TargetName name) throws CannotRunException {
+    return new RegistryMove.Place(storage.provider().name(), flags(name));
   }
 
   /** The master flags that select this location. */
-  public String flags() throws CannotRunException {
+  public String flags(TargetName name) throws CannotRunException {
     return LocationFlags.text(
-        storage.provider(), storage.options(), name(), Optional.ofNullable(workDirectory));
+        storage.provider(), storage.options(), name, Optional.ofNullable(workDirectory));
   }
 }

@@ -1,6 +1,7 @@
 package io.registrar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.registrar.RecoveryException;
@@ -95,6 +96,47 @@ class NamedWitnessTest {
   }
 
   @Test
+  void aMoveAndItsUndoingSayThatTheNameChanges() throws Exception {
+    lead(BLUE, plain());
+    Path flags =
+        Files.writeString(
+            directory.resolve("flags"), "registry=leveldb\nregistry_name=blue\nwork_dir=" + work);
+    String from = "--from=" + flags;
+    String to = "--work_dir=" + directory.resolve("next");
+
+    assertThat(terminal.succeed("migrate", from, "--registry=leveldb", to))
+        .containsSubsequence(
+            "from 'blue' to 'registry'", "records were moved", "leveldb --registry_name=registry");
+    assertThatThrownBy(() -> lead(BLUE, plain())).hasMessageContaining("--registry_name=registry");
+    assertThat(terminal.succeed("migrate", from, "--registry=leveldb", to, "--back"))
+        .containsSubsequence(
+            "from 'registry' to 'blue'", "is back", "leveldb --registry_name=blue");
+  }
+
+  @Test
+  void aRestoreUnderTheDefaultNameSaysSoAndSoDoesTheWitness() throws Exception {
+    lead(BLUE, plain());
+    onBlue("snapshot", "save", file);
+    FileDamage.deleteTree(work.resolve("registry.leveldb"));
+
+    assertThat(
+            terminal.succeed(
+                "snapshot",
+                "restore",
+                file,
+                "--replace",
+                "--registry=leveldb",
+                "--work_dir=" + work))
+        .contains("leveldb --registry_name=registry");
+    assertThat(terminal.err()).contains("will be named 'registry'");
+
+    String hint = "without --registry_name names it 'registry'";
+    assertThatThrownBy(() -> lead(BLUE, plain())).hasMessageContainingAll("is empty", hint);
+    lead(BLUE, named()); // a master without a witness founds another registry under the old name
+    assertThatThrownBy(() -> lead(BLUE, plain())).hasMessageContainingAll("holds registry", hint);
+  }
+
+  @Test
   void witnessesShareNoTemporaryFile() throws Exception {
     Files.createDirectories(work.resolve("registry.witness.new"));
     lead(BLUE, named());
@@ -106,6 +148,7 @@ class NamedWitnessTest {
     onBlue("snapshot", "save", file);
     FileDamage.deleteTree(work);
     onBlue("snapshot", "restore", file);
+    assertThat(terminal.err()).doesNotContain("will be named");
   }
 
   private String onBlue(String... verb) {

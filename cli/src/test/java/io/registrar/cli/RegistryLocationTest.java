@@ -42,6 +42,7 @@ class RegistryLocationTest {
                 "work_dir=" + directory,
                 line,
                 "port=1 # unrelated"));
-    return RegistryLocation.of(file, StorageCatalog.discover()).flags();
+    RegistryLocation place = RegistryLocation.of(file, StorageCatalog.discover());
+    return place.flags(place.nameAfterMove(place));
   }
 }

@@ -41,7 +41,7 @@ class SnapshotCommandTest {
 
     Path drill = directory.resolve("drill");
     assertThat(terminal.succeed("snapshot", "restore", file, LEVELDB, "--work_dir=" + drill))
-        .contains("refuse it", "--registry=leveldb --work_dir=" + drill);
+        .contains("refuse it", "--registry=leveldb --registry_name=registry --work_dir=" + drill);
     assertThat(LevelDbMaster.admits(drill, "a2").all(Agent.TYPE).map(Agent::id))
         .containsExactly("a1", "a2");
     assertThat(

@@ -32,6 +32,10 @@ final class Terminal {
     return err.toString();
   }
 
+  String err() {
+    return err.toString();
+  }
+
   String out() {
     return out.toString();
   }

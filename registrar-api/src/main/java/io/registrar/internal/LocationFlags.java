@@ -1,6 +1,5 @@
 package io.registrar.internal;
 
-import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.internal.OptionNames;
@@ -44,12 +43,12 @@ public final class LocationFlags {
   public static String text(
       StorageProvider provider,
       Map<String, String> options,
-      RegistryName registry,
+      TargetName registry,
       Optional<Path> workDirectory) {
     StringBuilder flags = new StringBuilder("--registry=").append(provider.name());
     absolute(provider, options).forEach((name, text) -> flags.append(flag(name, text)));
-    if (!registry.equals(RegistryName.DEFAULT)) {
-      flags.append(flag("registry_name", registry.text()));
+    if (registry.needsFlag()) {
+      flags.append(flag("registry_name", registry.name().text()));
     }
     String directory = workDirectory.map(path -> path.toAbsolutePath().toString()).orElse("PATH");
     return flags.append(flag("work_dir", directory)).toString();

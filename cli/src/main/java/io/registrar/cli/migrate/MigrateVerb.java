@@ -17,6 +17,7 @@ import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.cli.member.ConnectionFlags;
 import io.registrar.internal.Sharing;
+import io.registrar.internal.TargetName;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;
@@ -161,15 +162,19 @@ public final class MigrateVerb implements Callable<Integer> {
   private void takeBack(Storage source, RegistryLocation old, Storage destination)
       throws CannotRunException, StorageException {
     requireNoLeader(destination); // one that kept leading may not have changed a record yet
+    TargetName name = old.nameAfterMove(target);
+    name.warning().ifPresent(out()::println);
     RegistryHead head =
-        new MovedRegistry(source, destination, RegistryLocation.TIMEOUT).takeBack(old.place());
+        new MovedRegistry(source, destination, RegistryLocation.TIMEOUT).takeBack(old.place(name));
     out().println("the registry " + head.registry() + " is back in its old storage");
     out().println(Sharing.UNKNOWN.advice());
-    out().println("start the masters with " + old.flags());
+    out().println("start the masters with " + old.flags(name));
   }
 
   private void forward(Storage source, RegistryLocation old, Storage destination, boolean hasLeft)
       throws CannotRunException, StorageException, RegistrarException, InterruptedException {
+    TargetName name = target.nameAfterMove(old);
+    name.warning().ifPresent(out()::println);
     if (hasLeft) {
       RegistryHead head = new MovedRegistry(source, destination, RegistryLocation.TIMEOUT).finish();
       out().println("the registry " + head.registry() + " is in its new storage");
@@ -177,13 +182,13 @@ public final class MigrateVerb implements Callable<Integer> {
       Progress progress = new ProgressReporter(spec.commandLine().getErr(), "sent");
       try (Registrar registrar = Registrar.recover(source, old.options())) {
         printResult(
-            new RegistryMove(destination, target.place(), progress, RegistryLocation.TIMEOUT)
+            new RegistryMove(destination, target.place(name), progress, RegistryLocation.TIMEOUT)
                 .run(registrar));
       }
     }
     target.remember(destination);
     out().println(Sharing.of(destination).advice());
-    out().println(Sharing.of(destination).start(target.flags()));
+    out().println(Sharing.of(destination).start(target.flags(name)));
   }
 
   private void printResult(Moved moved) {

@@ -72,7 +72,7 @@ public final class AcceptSystemVerb implements Callable<Integer> {
           spec.commandLine(), "give either --from alone, or --registry=jdbc with its options");
     }
     RegistryLocation place = from == null ? given : RegistryLocation.of(from, catalog);
-    if (!place.place().backend().equals("jdbc")) {
+    if (!place.storageName().equals("jdbc")) {
       throw new CannotRunException("only --registry=jdbc has a server to accept", null);
     }
     place.override("jdbc_accept_system", Long.toString(next));

@@ -87,6 +87,7 @@ final class RestoreVerb implements Callable<Integer> {
         throw new CannotRunException(
             "the storage is not durable, so the restored registry would be lost", null);
       }
+      place.nameAfterRestore().warning().ifPresent(err::println);
       RegistryImport restore =
           new RegistryImport(
               () -> SnapshotFile.open(from),
@@ -157,6 +158,6 @@ final class RestoreVerb implements Callable<Integer> {
     out.println(whatMastersDo());
     refusal.ifPresent(
         e -> out.println("the master of this --work_dir refuses it: " + e.getMessage()));
-    out.println("start a master with " + place.flags());
+    out.println("start a master with " + place.flags(place.nameAfterRestore()));
   }
 }

@@ -7,6 +7,7 @@ import io.registrar.internal.calls.HangGuard;
 import io.registrar.internal.calls.Place;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
+import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +21,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class WitnessCheck {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessCheck.class);
+  private static final String AND_NAME =
+      " and registry name (a move or restore without --registry_name names it '"
+          + RegistryName.DEFAULT
+          + "')";
 
   private final WitnessFile witness;
   private final Storage storage;
@@ -57,7 +62,9 @@ public final class WitnessCheck {
             + seen.version()
             + " (see "
             + witness.file()
-            + "); check the storage's settings. If another machine has the registry on its disk, join its"
+            + "); check the storage's settings"
+            + AND_NAME
+            + ". If another machine has the registry on its disk, join its"
             + " replicated log as a member; no other local storage can be shared. If the registry"
             + " is lost, run 'registrar snapshot restore --replace'. For a new, empty registry, use a new work"
             + " directory",
@@ -104,7 +111,9 @@ public final class WitnessCheck {
               + seen.registry()
               + " (see "
               + witness.file()
-              + "); point it to the right storage, or, only if that registry is lost for good, ";
+              + "); point it to the right storage"
+              + AND_NAME
+              + ", or, only if that registry is lost for good, ";
     } else {
       found = witness.describeMismatch(seen) + ", or, only if they are lost for good, ";
     }

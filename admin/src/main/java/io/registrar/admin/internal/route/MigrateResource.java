@@ -82,6 +82,7 @@ final class MigrateResource implements Resource {
       try {
         extension.checkTarget(target);
         location.provider().checkTarget(location.settings());
+        target.warning().ifPresent(lines::waitingFor);
         if (keepLeading) {
           moveAndLead(target, lines);
         } else {
@@ -185,7 +186,7 @@ final class MigrateResource implements Resource {
       Consumer<Storage> check =
           keepLeading ? open -> extension.requireFit(provider.name(), open) : open -> {};
       return new Destination(
-          new StorageLocation(provider, settings), options, here.options(), check);
+          new StorageLocation(provider, settings), here.location(), options, here.options(), check);
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw RequestException.malformed(String.valueOf(e.getMessage()));
     }

@@ -7,6 +7,7 @@ import io.registrar.disk.DurableNames;
 import io.registrar.internal.LocationFlags;
 import io.registrar.internal.Sharing;
 import io.registrar.internal.StorageLocation;
+import io.registrar.internal.TargetName;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.Capability;
 import io.registrar.spi.IncompatibleException;
@@ -28,21 +29,26 @@ public final class Destination implements StorageSource, StorageLocation.Source 
   private static final Logger LOG = LoggerFactory.getLogger(Destination.class);
 
   private final StorageLocation location;
+  private final TargetName name;
   private final Map<String, String> options;
   private final RegistrarOptions registrar;
   private final Consumer<Storage> check;
   private volatile Sharing sharing = Sharing.UNKNOWN;
 
   /**
+   * @param source where the registry is now, if that is known
    * @param options the texts that the location was read from
    * @param check throws {@link IllegalArgumentException} if this master cannot use the storage
    */
   public Destination(
       StorageLocation location,
+      Optional<StorageLocation> source,
       Map<String, String> options,
       RegistrarOptions registrar,
       Consumer<Storage> check) {
     this.location = location;
+    this.name =
+        new TargetName(source.map(it -> it.settings().registry()), location.settings().registry());
     this.options = options;
     this.registrar = registrar;
     this.check = check;
@@ -79,6 +85,11 @@ public final class Destination implements StorageSource, StorageLocation.Source 
     return sharing;
   }
 
+  /** What the operator must know about the name, before the move. */
+  public Optional<String> warning() {
+    return name.warning();
+  }
+
   public RegistryMove.Place place() {
     return new RegistryMove.Place(location.provider().name(), flags());
   }
@@ -87,7 +98,7 @@ public final class Destination implements StorageSource, StorageLocation.Source 
   public String flags() {
     StorageSettings settings = location.settings();
     return LocationFlags.text(
-        location.provider(), options, settings.registry(), Optional.of(settings.workDirectory()));
+        location.provider(), options, name, Optional.of(settings.workDirectory()));
   }
 
   /** The directories and files that it uses. */
@@ -104,8 +115,8 @@ public final class Destination implements StorageSource, StorageLocation.Source 
       DurableNames.make(directory);
       boolean named =
           registrar.witness().filter(it -> !it.file().endsWith(Witness.FILE_NAME)).isPresent();
-      RegistryName name = named ? location.settings().registry() : RegistryName.DEFAULT;
-      Witness.in(directory, place().backend(), name).begin(filled, registrar.fetchTimeout());
+      RegistryName witness = named ? location.settings().registry() : RegistryName.DEFAULT;
+      Witness.in(directory, place().backend(), witness).begin(filled, registrar.fetchTimeout());
     } catch (IOException e) {
       LOG.warn("the registry has moved, but {} cannot be written", directory, e);
     }

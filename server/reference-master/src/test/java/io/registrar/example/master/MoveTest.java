@@ -24,7 +24,7 @@ class MoveTest {
     Path next = directory.resolve("next");
     try (RunningMaster master = start(directory.resolve("old"))) {
       assertThat(master.awaitLeads().put("/agents/a1", AGENT).status()).isEqualTo(201);
-      assertThat(move(master, next)).endsWith("{\"done\":true}\n");
+      assertThat(move(master, next)).doesNotContain("registry_name").endsWith("{\"done\":true}\n");
       ExitReason end = master.ended().get(30, TimeUnit.SECONDS);
       assertThat(end.code()).isEqualTo(ExitCode.MOVED);
       assertThat(end.lastLine())
@@ -67,6 +67,19 @@ class MoveTest {
     try (RunningMaster master = start(directory, "--registry_name=next")) {
       assertThat(master.awaitLeads().get("/agents/a1").status()).isEqualTo(200);
       assertThat(master.get("/agents/a2").status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aChangeOfNameIsAnnouncedAndIsAmongTheFlags() throws Exception {
+    try (RunningMaster master = start(directory, "--registry_name=jobs").awaitLeads()) {
+      assertThat(migrate(master, "'registry':'leveldb'"))
+          .containsSubsequence(
+              "from 'jobs' to 'registry'",
+              "records were moved",
+              "--registry=leveldb --registry_name=registry");
+      assertThat(master.ended().get(30, TimeUnit.SECONDS).lastLine())
+          .contains("--registry_name=registry");
     }
   }
 

@@ -1,0 +1,36 @@
+package io.registrar.internal;
+
+import io.registrar.spi.RegistryName;
+import java.util.Optional;
+
+/**
+ * The name that a move or a restore gives a registry. Operators must hear of a change, because a
+ * master that keeps the former name finds an empty storage, and leads it if it has no witness.
+ *
+ * @param former empty if it is not known, as for a snapshot or an embedder's own source
+ */
+public record TargetName(Optional<RegistryName> former, RegistryName name) {
+  /** What to say before the work begins, if the name changes or may do so by default. */
+  public Optional<String> warning() {
+    if (former.isEmpty() && name.equals(RegistryName.DEFAULT)) {
+      return Optional.of(
+          "note: the registry will be named '"
+              + name
+              + "', whatever its name was; masters with another --registry_name will not find its records");
+    }
+    return former
+        .filter(old -> !old.equals(name))
+        .map(
+            old ->
+                "warning: the registry's name changes from '"
+                    + old
+                    + "' to '"
+                    + name
+                    + "'; give every master the new name, or it will not find the records");
+  }
+
+  /** The default goes without saying only if the masters are known to have it already. */
+  boolean needsFlag() {
+    return !name.equals(RegistryName.DEFAULT) || !former.equals(Optional.of(name));
+  }
+}
