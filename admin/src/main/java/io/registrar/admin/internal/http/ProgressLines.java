@@ -23,18 +23,25 @@ public final class ProgressLines implements AutoCloseable {
   private final OutputStream out;
   private final AtomicBoolean clientGone = new AtomicBoolean();
 
-  private ProgressLines(Context ctx) {
+  private ProgressLines(Context ctx) throws IOException {
     this.ctx = ctx;
-    this.out = ctx.outputStream();
+    // Javalin's own stream ignores a flush, and may compress.
+    this.out = ctx.res().getOutputStream();
   }
 
-  public static ProgressLines answer(Context ctx) {
+  public static ProgressLines answer(Context ctx) throws IOException {
     ctx.status(200).contentType("application/x-ndjson");
     return new ProgressLines(ctx);
   }
 
-  public void waitingFor(String message) {
+  /** Sends a line at once. */
+  public synchronized void waitingFor(String message) {
     line(json -> json.writeStringField("waiting", message));
+    try {
+      out.flush();
+    } catch (IOException e) {
+      clientGone.set(true);
+    }
   }
 
   public void done() {
@@ -64,16 +71,18 @@ public final class ProgressLines implements AutoCloseable {
       }
       bytes.write('\n');
       bytes.writeTo(out);
-      out.flush();
     } catch (IOException e) {
       clientGone.set(true); // the client can query the state later
     }
   }
 
+  /** Only this sends the last line, so that the client's next step finds locks and files free. */
   @Override
-  public void close() throws IOException {
-    if (!clientGone.get()) {
+  public void close() {
+    try {
       out.close();
+    } catch (IOException e) {
+      LOG.debug("the client of {} has disconnected", ctx.path(), e);
     }
   }
 }
