@@ -3,6 +3,7 @@ package io.registrar.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,28 +18,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The command names the reason of a master that fails within a snapshot. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BrokenDownloadTest {
-  private static final byte[] ERROR = "{\"error\":\"the registry is damaged\"}".getBytes(UTF_8);
+  private static final String ERROR = "{\"error\":\"the registry is damaged\"}";
 
   /** Masters up to 1.4.0 do not cut the connection. */
   @ParameterizedTest
   @CsvSource({"503, 10, false", "200, 200000, false", "200, 200000, true"})
   void theReasonIsShownAndNothingIsSaved(int status, int sent, boolean cut, @TempDir Path directory)
       throws IOException {
-    byte[] gzip = oneLongLine();
     try (StubServers servers = new StubServers()) {
-      String url =
-          servers.start(
-              "/snapshot",
-              exchange -> {
-                exchange.sendResponseHeaders(status, 0);
-                exchange.getResponseBody().write(gzip, 0, sent);
-                exchange.getResponseBody().write(ERROR);
-                exchange.getResponseBody().flush();
-                if (cut) {
-                  throw new IOException("makes the server cut the connection");
-                }
-                exchange.close();
-              });
+      String url = servers.start("/snapshot", answer(status, sent, ERROR, cut));
       String file = directory.resolve("saved").toString();
       assertThat(
               new Terminal()
@@ -46,6 +34,40 @@ class BrokenDownloadTest {
           .contains("the registry is damaged", url);
       assertThat(directory).isEmptyDirectory();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "503, 0, false, the registry is damaged, NOT_KEPT",
+    "200, 200000, false, the registry is damaged, NOT_KEPT",
+    "200, 200000, true, the registry is damaged, NOT_KEPT",
+    "503, 0, false, the database is away, CANNOT_RUN",
+    "200, 200000, true, the database is away, CANNOT_RUN",
+    "200, 200000, true, '', CANNOT_RUN"
+  })
+  void verifyTellsDamageFromAFailureToRead(
+      int status, int sent, boolean cut, String reason, ExitStatus expected) throws IOException {
+    String tail =
+        reason.isEmpty() ? "" : "{\"error\":\"cannot take a snapshot now: " + reason + "\"}";
+    try (StubServers servers = new StubServers()) {
+      String url = servers.start("/snapshot", answer(status, sent, tail, cut));
+      Terminal terminal = new Terminal();
+      assertThat(terminal.fail(expected, "verify", "--master=" + url) + terminal.out())
+          .contains(reason);
+    }
+  }
+
+  private static HttpHandler answer(int status, int sent, String tail, boolean cut) {
+    return exchange -> {
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(oneLongLine(), 0, sent);
+      exchange.getResponseBody().write(tail.getBytes(UTF_8));
+      exchange.getResponseBody().flush();
+      if (cut) {
+        throw new IOException("makes the server cut the connection");
+      }
+      exchange.close();
+    };
   }
 
   private static byte[] oneLongLine() throws IOException {

@@ -2,8 +2,12 @@ package io.registrar.internal;
 
 /** The ways out of a damaged registry. They come before the finding, since a stop may close one. */
 public final class DamageAdvice {
+  /** Commands of other releases look for these words in a master's error, so they must stay. */
+  private static final String DAMAGED = "the registry is damaged";
+
   private static final String FROM_THE_LEADER =
-      "the registry is damaged. If a master still leads, stop no master: mend the records through it,"
+      DAMAGED
+          + ". If a master still leads, stop no master: mend the records through it,"
           + " or rescue them with 'registrar snapshot save FILE --master=LEADER_URL'. Otherwise ";
   private static final String SALVAGE =
       "run 'registrar snapshot save FILE --salvage' with the storage's flags";
@@ -11,6 +15,16 @@ public final class DamageAdvice {
       ". See \"Records changed by hand\" in the runbook. The damage: ";
 
   private DamageAdvice() {}
+
+  /** Whether a master's error reports damage, rather than a failure to read. */
+  public static boolean reportsDamage(String message) {
+    return message.contains(DAMAGED);
+  }
+
+  /** A storage's finding, in words that {@link #reportsDamage} knows. */
+  public static String report(String finding) {
+    return reportsDamage(finding) ? finding : DAMAGED + ": " + finding;
+  }
 
   /** For records that can be read, and do not match their header. */
   public static String salvage(String finding) {

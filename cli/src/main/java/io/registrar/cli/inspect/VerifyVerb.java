@@ -5,6 +5,7 @@ import io.registrar.RegistryCheck;
 import io.registrar.RegistryHead;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.internal.DamageAdvice;
 import io.registrar.snapshot.Selection;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.StorageCatalog;
@@ -37,12 +38,18 @@ public final class VerifyVerb extends InspectVerb {
     try {
       return super.call();
     } catch (CannotRunException e) {
-      if (e.getCause() instanceof DamagedException) {
+      if (isDamage(e)) {
         out().println(e.getMessage());
         return ExitStatus.NOT_KEPT.status();
       }
       throw e;
     }
+  }
+
+  /** A standby finds damage while it reads the storage, and sends an error in place of the rest. */
+  private boolean isDamage(CannotRunException e) {
+    return e.getCause() instanceof DamagedException
+        || (source.isMaster() && DamageAdvice.reportsDamage(String.valueOf(e.getMessage())));
   }
 
   @Override

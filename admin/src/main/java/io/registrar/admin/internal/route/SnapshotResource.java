@@ -12,9 +12,11 @@ import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.http.StreamedBody;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.internal.DamageAdvice;
 import io.registrar.snapshot.SavePacer;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
+import io.registrar.spi.DamagedException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -53,8 +55,10 @@ record SnapshotResource(Leader leader, StorageInfo storageInfo) implements Resou
         SnapshotFile.write(snapshot, only, out, Progress.NONE);
       }
     } catch (StorageException e) {
-      LOG.warn("cannot send a snapshot: {}", e.getMessage());
-      throw new RequestException(503, "cannot take a snapshot now: " + e.getMessage());
+      String said = String.valueOf(e.getMessage());
+      String why = e instanceof DamagedException ? DamageAdvice.report(said) : said;
+      LOG.warn("cannot send a snapshot: {}", why);
+      throw new RequestException(503, "cannot take a snapshot now: " + why);
     }
   }
 
