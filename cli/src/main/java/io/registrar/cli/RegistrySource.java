@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -33,6 +34,7 @@ public final class RegistrySource {
   private final RegistryLocation place;
 
   private final ConnectionFlags master = new ConnectionFlags();
+  private @Nullable MasterClient latest;
 
   private RegistrySource(CommandSpec verb, StorageCatalog catalog) {
     this.verb = verb;
@@ -60,7 +62,13 @@ public final class RegistrySource {
 
   /** The client of the masters that were named. */
   public MasterClient client() throws CannotRunException {
-    return master.client(verb.commandLine(), "registrar snapshot save", ANSWERED_WITHIN);
+    latest = master.client(verb.commandLine(), "registrar snapshot save", ANSWERED_WITHIN);
+    return latest;
+  }
+
+  /** Why reading has failed, and the proxy if the answer came through one. */
+  public String explain(StorageException failure) {
+    return failure.getMessage() + (latest == null ? "" : latest.proxyNote());
   }
 
   /**

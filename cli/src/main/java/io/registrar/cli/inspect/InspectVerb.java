@@ -54,7 +54,7 @@ abstract class InspectVerb implements Callable<Integer> {
     try (Snapshot snapshot = source.open(only)) {
       return print(new Found(snapshot, only)).status();
     } catch (StorageException e) {
-      throw new CannotRunException("the registry cannot be read: " + e.getMessage(), e);
+      throw new CannotRunException("the registry cannot be read: " + source.explain(e), e);
     }
   }
 

@@ -80,9 +80,11 @@ final class ClusterProbe {
   private MasterReport ask(URI master) throws InterruptedException {
     Instant sent = Instant.now();
     try {
-      JsonNode status = client.at(master).ask("GET", "/status", BodyPublishers.noBody());
+      MasterClient asked = client.at(master);
+      JsonNode status = asked.ask("GET", "/status", BodyPublishers.noBody());
       if (!status.has("state")) {
-        return MasterReport.none(master, "the server at " + master + " is not a master");
+        return MasterReport.none(
+            master, "the server at " + master + " is not a master" + asked.proxyNote());
       }
       MasterReport report = MasterReport.of(master, status, sent, Instant.now());
       if (!status.has("inOrder") && report.trouble().isEmpty() && failsProbe(master)) {

@@ -54,6 +54,7 @@ public final class MasterClient {
   private final Duration timeLimit;
   private final MasterAccess access;
   private final HttpClient http;
+  private volatile String proxyNote = "";
 
   private record Call(
       String method,
@@ -122,7 +123,7 @@ public final class MasterClient {
       response.body().close();
       return response.statusCode();
     } catch (IOException e) {
-      throw new CannotRunException(master + " did not answer " + path + " (" + e + ")", e);
+      throw failure(master + " did not answer " + path + " (" + e + ")", e);
     }
   }
 
@@ -186,7 +187,7 @@ public final class MasterClient {
       return new ErrorTailStream(
           new IdleTimeoutStream(response.body(), timeLimit), MasterUrls.asked(response).toString());
     } catch (IOException e) {
-      throw new CannotRunException(
+      throw failure(
           "the master at "
               + master
               + " cannot be reached, or does not respond ("
@@ -224,8 +225,17 @@ public final class MasterClient {
     return Optional.empty();
   }
 
+  /** What to append to an error of the latest request; empty unless that went through a proxy. */
+  public String proxyNote() {
+    return proxyNote;
+  }
+
+  private CannotRunException failure(String message, @Nullable Throwable cause) {
+    return new CannotRunException(message + proxyNote, cause);
+  }
+
   private CannotRunException truncated(@Nullable UncheckedIOException cause) {
-    return new CannotRunException(
+    return failure(
         "the response from "
             + master
             + " was interrupted, so the outcome is unknown; check with '"
@@ -245,7 +255,7 @@ public final class MasterClient {
               BodyHandlers.ofLines(),
               Stream::close);
     } catch (ConnectException | HttpConnectTimeoutException e) {
-      throw new CannotRunException(
+      throw failure(
           "the master at "
               + master
               + " cannot be reached ("
@@ -253,7 +263,7 @@ public final class MasterClient {
               + "); is it running, and is --master=URL its address?",
           e);
     } catch (SSLException e) {
-      throw new CannotRunException(
+      throw failure(
           "the TLS handshake with the master at "
               + master
               + " failed ("
@@ -262,7 +272,7 @@ public final class MasterClient {
               + tlsRemedy(e),
           e);
     } catch (IOException e) {
-      throw new CannotRunException(
+      throw failure(
           "the master at "
               + master
               + " did not respond ("
@@ -309,7 +319,9 @@ public final class MasterClient {
           MasterUrls.request(at).timeout(call.within()).method(call.method(), call.body());
       call.headers().forEach(request::header);
       access.authorization(at).ifPresent(header -> request.header("Authorization", header));
-      HttpResponse<T> response = http.send(request.build(), form);
+      HttpRequest built = request.build();
+      proxyNote = ProxyNote.of(built.uri());
+      HttpResponse<T> response = http.send(built, form);
       String location = response.headers().firstValue("Location").orElse("/");
       Optional<URI> next = MasterUrls.redirected(base, call.path(), location, masters);
       if (response.statusCode() != TEMPORARY_REDIRECT || next.isEmpty() || sent == MAX_REDIRECTS) {
@@ -341,7 +353,7 @@ public final class MasterClient {
     Optional<String> error =
         Optional.ofNullable(parse(body).path("error").textValue())
             .or(() -> ErrorTailStream.reason(body));
-    return new CannotRunException(
+    return failure(
         error.isPresent()
             ? error.get() + " (" + answer + ")" + hint(response)
             : "the server at " + answer + ", and is not a master",
@@ -351,8 +363,7 @@ public final class MasterClient {
   private JsonNode read(String text) throws CannotRunException {
     JsonNode read = parse(text);
     if (!read.isContainerNode()) {
-      throw new CannotRunException(
-          "the server at " + master + " is not a master: its response is not JSON", null);
+      throw failure("the server at " + master + " is not a master: its response is not JSON", null);
     }
     return read;
   }

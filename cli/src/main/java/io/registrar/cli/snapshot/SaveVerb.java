@@ -83,7 +83,7 @@ final class SaveVerb implements Callable<Integer> {
       save(target, progress, report);
       return ExitStatus.OK.status();
     } catch (StorageException e) {
-      throw new CannotRunException(e.getMessage() + "; nothing was saved", e);
+      throw new CannotRunException(source.explain(e) + "; nothing was saved", e);
     } catch (SyncFailedException e) {
       throw new CannotRunException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
