@@ -75,6 +75,42 @@ class MesosRequestsTest {
     assertThat(schedules()).isEqualTo(before);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "10.0.0.1:5051",
+        "::ffff:10.0.0.1:5051",
+        "10.0.0",
+        "10.0.0.256",
+        "010.0.0.1",
+        "db"
+      })
+  void anIpThatIsNoAddressIsRefusedOnlyForANewMachine(String ip) {
+    granted("POST", SCHEDULE, "{}");
+    String body = schedule("1").replace("10.0.0.1", ip);
+    Response refused = send("POST", SCHEDULE, body);
+    assertThat(refused.status()).isEqualTo(400);
+    assertThat(refused.error()).contains("'" + ip + "'", "without a port");
+    assertThat(schedules()).isEmpty();
+
+    String machines = MACHINES.replace("10.0.0.1", ip);
+    granted(
+        "PUT",
+        SCHEDULE,
+        "{'windows':[{'machines':"
+            + machines
+            + ",'unavailability':{'start':'2030-01-01T00:00:00Z'}}]}");
+    granted("POST", "/machine/down", machines);
+    granted("POST", SCHEDULE, body);
+    granted("POST", "/machine/up", machines);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"255.249.199.0", "::1", "2001:DB8:0:0:0:0:0:5051", "::ffff:10.0.0.1"})
+  void anAddressOfEitherFamilyIsTaken(String ip) {
+    granted("POST", SCHEDULE, schedule("1").replace("10.0.0.1", ip));
+  }
+
   private JsonNode schedules() {
     return master.get(SCHEDULE).json().get("schedules");
   }

@@ -70,7 +70,7 @@ final class MachineNames {
             .orElse(id);
   }
 
-  private static boolean isStored(Registry now, MachineId id) {
+  static boolean isStored(Registry now, MachineId id) {
     return JsonBody.valid(() -> now.get(Machine.TYPE, id.text())).isPresent();
   }
 

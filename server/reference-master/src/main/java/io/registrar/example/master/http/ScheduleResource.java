@@ -69,7 +69,9 @@ final class ScheduleResource implements Resource {
 
   private void post(Context ctx) {
     Query.of(ctx, List.of());
-    replace(ctx, new SeenVersion(Optional.empty()), MesosBody.schedule(RequestBody.read(ctx)));
+    MaintenanceSchedule schedule = MesosBody.schedule(RequestBody.read(ctx));
+    MachineAddresses.requireOfNewMachines(changes.now(), schedule);
+    replace(ctx, new SeenVersion(Optional.empty()), schedule);
   }
 
   private void replace(Context ctx, SeenVersion version, MaintenanceSchedule schedule) {
