@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
@@ -48,13 +50,15 @@ class EditedRecordsTest {
 
   @Test
   void rowsOfPostgresAreMendedInPlace() throws Exception {
-    mendRows(PostgresServer.shared());
+    PostgresServer server = PostgresServer.shared();
+    mendRows(server, managedDatabase(server));
   }
 
   @ParameterizedTest
   @EnumSource
   void rowsOfMySqlAreMendedInPlace(MySqlServer.Flavour flavour) throws Exception {
-    mendRows(MySqlServer.shared(flavour));
+    SqlServer server = MySqlServer.shared(flavour);
+    mendRows(server, server.url(server.createDatabase()));
   }
 
   @Test
@@ -132,8 +136,7 @@ class EditedRecordsTest {
     assertThat(masters.lostIn(anew)).isEmpty();
   }
 
-  private void mendRows(SqlServer server) throws Exception {
-    String url = server.url(server.createDatabase());
+  private void mendRows(SqlServer server, String url) throws Exception {
     startOn(flags(server, url));
     masters.startWriter();
     sql(server, url, DELETE);
@@ -161,13 +164,26 @@ class EditedRecordsTest {
 
   /** Returns the flags of an empty storage. */
   private String deleteARow() throws Exception {
-    SqlServer server = PostgresServer.shared();
-    String url = server.url(server.createDatabase());
+    PostgresServer server = PostgresServer.shared();
+    String url = managedDatabase(server);
     startOn(flags(server, url));
     sql(server, url, DELETE);
-    String anew = flags(server, server.url(server.createDatabase()));
+    String anew = flags(server, managedDatabase(server));
     shell.set("NEW", anew);
     return anew;
+  }
+
+  /** Returns a URL whose user owns the database, and is no superuser. */
+  private static String managedDatabase(PostgresServer server) throws Exception {
+    String database = server.createDatabase();
+    String owner = "owner_of_" + database;
+    try (Connection connection = server.connect(database);
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "create role " + owner + " login password '" + PostgresServer.PASSWORD + "'");
+      statement.execute("alter database " + database + " owner to " + owner);
+    }
+    return server.url(database) + "?user=" + owner;
   }
 
   private void startOn(String storage) throws IOException {
@@ -190,7 +206,11 @@ class EditedRecordsTest {
 
   private static String flags(SqlServer server, String url) {
     StringBuilder flags = new StringBuilder("--registry=jdbc --jdbc_lease=40secs");
-    server.options(url).forEach((name, value) -> flags.append(" --" + name + "=" + value));
+    Map<String, String> options = new HashMap<>(server.options(url));
+    if (url.contains("?user=")) {
+      options.remove("jdbc_user");
+    }
+    options.forEach((name, value) -> flags.append(" --" + name + "=" + value));
     return flags.toString();
   }
 
