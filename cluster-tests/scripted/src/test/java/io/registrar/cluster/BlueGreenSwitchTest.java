@@ -21,11 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The runbook's "Switch by logical replication", with the page's commands and beside a writer. The
- * masters' address is a pair of proxies, of which one at a time is open.
+ * masters' address is a pair of proxies, of which one at a time is open. As on a managed database,
+ * only the provider is a superuser.
  */
 @Tag("full")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BlueGreenSwitchTest {
+  private static final String ADMINISTRATOR = "administrator";
+
   @TempDir private Path home;
   @AutoClose private PostgresServer blue;
   @AutoClose private PostgresServer green;
@@ -43,16 +46,23 @@ class BlueGreenSwitchTest {
     toGreen.partition();
     masters = new BusyMasters(home);
     shell = new OperatorShell(home);
-    shell.set("OLD_DATABASE", login(blue));
-    shell.set("NEW_DATABASE", login(green));
+    shell.set("OLD_DATABASE", login(blue, ADMINISTRATOR));
+    shell.set("NEW_DATABASE", login(green, ADMINISTRATOR));
     shell.set("ALL", masters.url(1) + "," + masters.url(2));
     for (PostgresServer server : List.of(blue, green)) {
+      asProvider(
+          server,
+          """
+          create role %1$s login password '%2$s' createrole in role pg_monitor, pg_signal_backend;
+          alter database postgres owner to %1$s
+          """
+              .formatted(ADMINISTRATOR, PostgresServer.PASSWORD));
       sql(
           server,
           "create role registrar login password '"
               + PostgresServer.PASSWORD
               + "';"
-              + " grant create, usage on schema public to registrar; grant pg_read_all_stats, pg_signal_backend to registrar");
+              + " grant create, usage on schema public to registrar");
       createUser(server, "v-one");
       createUser(server, "v-two");
     }
@@ -66,9 +76,8 @@ class BlueGreenSwitchTest {
     masters.start(2, disk, flags(second)).await("stands by");
     replicate();
     masters.startWriter();
-    for (String check : page.all("nobody leads")) {
-      assertThat(shell.run(check)).doesNotContain("nobody leads");
-    }
+    assertThat(shell.run("(" + page.first("nobody leads") + ") || true"))
+        .doesNotContain("nobody leads");
 
     shell.run(page.first("NOLOGIN"));
     for (String check : page.all("nobody leads")) {
@@ -78,7 +87,7 @@ class BlueGreenSwitchTest {
           .until(() -> shell.run(check).contains("nobody leads"));
     }
     await().atMost(BusyMasters.SOON).until(() -> printsTheSameTwice(page.first("$NEW_DATABASE")));
-    sql(green, "drop subscription switch");
+    asProvider(green, "drop subscription switch");
     masters.awaitAttempts();
     toBlue.partition();
     toGreen.heal();
@@ -112,17 +121,49 @@ class BlueGreenSwitchTest {
     assertThat(masters.lostIn(flags("v-one"))).isEmpty();
   }
 
+  @Test
+  void theCheckStopsTheSwitchWhileTheRevokeHasNoEffect() throws Exception {
+    ManualSection page = ManualSection.of("runbook.md", "Switch by logical replication");
+    String check = page.first("nobody leads");
+    masters.start(1, Disk.KEPT, flags("v-one")).leading().shutDown();
+    sql(blue, "create role migration");
+    asProvider(
+        blue,
+        """
+        reassign owned by registrar to migration;
+        grant select, insert, update, delete on all tables in schema public to registrar;
+        create role colleague login createrole in role registrar;
+        update registrar_lease set holder = 'last', address = 'there', expires_at = 'infinity'
+        """);
+
+    assertThat(shell.run(page.first("NOLOGIN"))).contains("WARNING").doesNotContain("colleague");
+    assertThat(shell.run(check)).contains("STOP: registrar may still write");
+
+    sql(blue, "grant migration to current_user; grant update on registrar_head to public");
+    shell.run(page.first("NOLOGIN"));
+    assertThat(shell.run(check)).contains("STOP: registrar may still write");
+
+    sql(blue, "revoke update on registrar_head from public");
+    assertThat(shell.run(check)).contains("last at there");
+    sql(blue, "update registrar_lease set expires_at = '-infinity'");
+    assertThat(shell.run(check)).contains("nobody leads");
+  }
+
   private void replicate() throws IOException {
     // A master makes the tables, because the machine's pg_dump may be older than these servers.
     masters
         .start(3, Disk.EMPTY, flags("registrar").replaceFirst("jdbc:\\S+", green.url("postgres")))
         .leading()
         .shutDown();
-    sql(
+    asProvider(
         green,
         "select 'truncate ' || tablename from pg_tables where schemaname = 'public' \\gexec");
-    sql(blue, "create publication switch for all tables");
-    sql(green, "create subscription switch connection '" + login(blue) + "' publication switch");
+    asProvider(blue, "create publication switch for all tables");
+    asProvider(
+        green,
+        "create subscription switch connection '"
+            + login(blue, PostgresServer.USER)
+            + "' publication switch");
     await()
         .atMost(BusyMasters.SOON)
         .until(
@@ -148,8 +189,16 @@ class BlueGreenSwitchTest {
   }
 
   private String sql(PostgresServer server, String statements) throws IOException {
+    return psql(login(server, ADMINISTRATOR), statements);
+  }
+
+  private void asProvider(PostgresServer server, String statements) throws IOException {
+    psql(login(server, PostgresServer.USER), statements);
+  }
+
+  private String psql(String login, String statements) throws IOException {
     return shell
-        .run("psql -XAt -v ON_ERROR_STOP=1 " + login(server) + " <<'END'\n" + statements + "\nEND")
+        .run("psql -XAt -v ON_ERROR_STOP=1 " + login + " <<'END'\n" + statements + "\nEND")
         .strip();
   }
 
@@ -159,8 +208,10 @@ class BlueGreenSwitchTest {
             toBlue.address().getPort(), toGreen.address().getPort(), user, blue.passwordFile());
   }
 
-  private static String login(PostgresServer server) {
-    return "postgresql://postgres:"
+  private static String login(PostgresServer server, String user) {
+    return "postgresql://"
+        + user
+        + ":"
         + PostgresServer.PASSWORD.replace(" ", "%20")
         + "@127.0.0.1:"
         + server.address().getPort()

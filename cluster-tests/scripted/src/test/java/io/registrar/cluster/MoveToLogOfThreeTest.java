@@ -39,7 +39,8 @@ class MoveToLogOfThreeTest {
   @Test
   void fromZooKeeperByTheRunbook() throws Exception {
     List<String> steps = ManualSection.of("runbook.md", "Move to a log of three").scripts();
-    assertThat(steps).hasSize(4);
+    assertThat(steps).hasSize(5);
+    leaveAFormerLog();
     try (Quorum zooKeeper = Quorum.start(40)) {
       install("zk://" + zooKeeper.addresses() + "/registrar");
       for (int machine : MACHINES) {
@@ -47,17 +48,20 @@ class MoveToLogOfThreeTest {
       }
       try (Program fleet = fleet("--agents=200", "--churn=2000000000", "--concurrency=2")) {
         awaitChanges();
-        run(1, steps.get(0));
         for (int machine : MACHINES) {
-          run(machine, steps.get(1).replace("N=1", "N=" + machine));
+          run(machine, steps.get(0));
+        }
+        run(1, steps.get(1));
+        for (int machine : MACHINES) {
+          run(machine, steps.get(2).replace("N=1", "N=" + machine));
         }
         for (int machine : List.of(2, 3)) {
           assertThat(masters.member(machine).awaitExit()).isEqualTo(MOVED);
-          run(machine, steps.get(2));
+          run(machine, steps.get(3));
           assertThat(Files.deleteIfExists(home.resolve("restart"))).isTrue();
           restart(machine);
         }
-        run(1, steps.get(3));
+        run(1, steps.get(4));
         awaitHealthy();
         awaitChanges();
         assertThat(fleet.isAlive()).as(fleet.text()).isTrue();
@@ -67,8 +71,32 @@ class MoveToLogOfThreeTest {
     restart(1); // with its new flags, and without ZooKeeper
     awaitHealthy();
     assertThat(run(1, "registrar member list --master=$M")).doesNotContain("learner");
+    assertThat(MACHINES)
+        .allSatisfy(it -> assertThat(work(it).resolve("replicated_log/jobs.log")).exists());
     try (Program check = fleet("--check")) {
       assertThat(check.awaitExit()).as(check.text()).isZero();
+    }
+  }
+
+  private void leaveAFormerLog() throws Exception {
+    for (int machine : MACHINES) {
+      List<String> flags =
+          List.of(
+              "--work_dir=" + work(machine),
+              "--port=" + httpPorts.of(machine),
+              "--registry_name=jobs",
+              "--after_lost_lead=standby",
+              "--log_replica_id=" + machine,
+              "--log_members=" + logPorts.members(3));
+      Command command = ChildMaster.command(flags, ChildMaster.SMALL_HEAP).patience(ENDS_WITHIN);
+      masters.start(machine, () -> new ChildMaster(command));
+    }
+    awaitHealthy();
+    for (int machine : MACHINES) {
+      masters.member(machine).shutDown();
+      assertThat(work(machine).resolve("replicated_log.jobs.ensemble")).exists();
+      // The witness would refuse the new registry on ZooKeeper.
+      Files.deleteIfExists(work(machine).resolve("registry.witness"));
     }
   }
 
@@ -78,7 +106,8 @@ class MoveToLogOfThreeTest {
       Files.write(
           etc(machine).resolve("reference-master.flags"),
           List.of(
-              "work_dir=" + home.resolve("work" + machine),
+              "work_dir=" + work(machine),
+              "registry_name=jobs",
               "port=" + httpPorts.of(machine),
               "after_lost_lead=standby",
               "registry=zookeeper",
@@ -96,6 +125,7 @@ class MoveToLogOfThreeTest {
     String local =
         script
             .replace("/etc/registrar", etc(machine).toString())
+            .replace("/var/lib/registrar", work(machine).toString())
             .replace("$IP:5051", "10.0.0." + machine + ":5051");
     for (int each : MACHINES) {
       local = local.replace("10.0.0." + each + ":5051", logPorts.address(each));
@@ -159,6 +189,10 @@ class MoveToLogOfThreeTest {
 
   private Path etc(int machine) {
     return home.resolve("etc" + machine);
+  }
+
+  private Path work(int machine) {
+    return home.resolve("work" + machine);
   }
 
   private Path journal() {
