@@ -1,6 +1,7 @@
 package io.registrar.tck;
 
 import io.registrar.spi.Capability;
+import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Snapshot;
@@ -134,7 +135,7 @@ interface SharedRules extends RuleGroup {
   @Rule(
       value = "4.2",
       expects = "readHead() is as current as read(), also after an acquire alone; it fences nobody",
-      lookAt = "a head that is cached, or refreshed only when the version changes")
+      lookAt = "a head that is cached, or refreshed only by a feed or when the version changes")
   default void rule_4_2_readHeadFollowsEveryAcquireAndCommit() throws Exception {
     Storage own = underTest().openUnwrapped();
     if (!(own instanceof HeadLookup lookup)) {
@@ -142,12 +143,31 @@ interface SharedRules extends RuleGroup {
     }
     Storage storage = new SteadyStorage(own);
     Storage other = own.capabilities().contains(Capability.SHARED) ? underTest().open() : storage;
-    for (Storage writer : List.of(other, other, storage, other)) {
-      StorageSession session = RegistryUnderTest.lead(writer);
-      headMustBeCurrent(lookup, storage, "an acquire without a commit");
-      RegistryUnderTest.commit(session, Samples.puts(1, "epoch " + session.epoch()));
-      headMustBeCurrent(lookup, storage, "a commit");
+    List<Storage> writers = List.of(other, other, storage, other);
+    long version = 0;
+    for (Storage writer : writers) {
+      version = headMustFollow(writer, lookup, storage, "");
     }
+    for (FeedKind kind : FeedKind.of(own)) { // as on a standby
+      try (ChangeFeed feed = kind.open(own, version)) {
+        for (Storage writer : writers) {
+          version = headMustFollow(writer, lookup, storage, ", while a feed is open");
+          // Some feeds begin their work only when they are first asked.
+          Duration timeout = RegistryUnderTest.timeout();
+          RetryBudget.with("next", timeout, () -> feed.next(timeout));
+        }
+      }
+    }
+  }
+
+  /** Acquires and commits, and returns the new version. */
+  private static long headMustFollow(
+      Storage writer, HeadLookup lookup, Storage storage, String when) throws StorageException {
+    StorageSession session = RegistryUnderTest.lead(writer);
+    headMustBeCurrent(lookup, storage, "an acquire without a commit" + when);
+    long version = RegistryUnderTest.commit(session, Samples.puts(1, "epoch " + session.epoch()));
+    headMustBeCurrent(lookup, storage, "a commit" + when);
+    return version;
   }
 
   @Rule(

@@ -1,11 +1,13 @@
 package io.registrar.tck;
 
 import io.registrar.spi.Batch;
+import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.Floor;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
+import io.registrar.spi.MergedChanges;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.SharedArrays;
 import io.registrar.spi.StorageException;
@@ -21,6 +23,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Storages whose ordinary methods are right, but not those of HeadLookup or SharedArrays. */
@@ -37,6 +40,34 @@ final class BrokenShortcuts {
         cached = new Head(version, epoch, header);
       }
       return cached;
+    }
+  }
+
+  public static class TakesTheHeadFromItsFeed extends FollowedPlainStorage implements HeadLookup {
+    private Head cached;
+
+    @Override
+    protected synchronized Optional<ChangeEvent> after(long told) {
+      cached = new Head(version, epoch, header);
+      return super.after(told);
+    }
+
+    @Override
+    public synchronized Head readHead(Duration timeout) {
+      return cached == null ? new Head(version, epoch, header) : cached;
+    }
+  }
+
+  public static class TakesTheHeadFromItsMerges extends TakesTheHeadFromItsFeed
+      implements MergedChanges {
+    @Override
+    public Set<Capability> capabilities() {
+      return Set.of(Capability.DURABLE);
+    }
+
+    @Override
+    public ChangeFeed mergedChanges(long afterVersion) throws StorageException {
+      return changes(afterVersion);
     }
   }
 

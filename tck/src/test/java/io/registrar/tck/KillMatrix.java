@@ -93,6 +93,8 @@ final class KillMatrix {
     add("4.2", BrokenRecords.ReadsFromItsOwnMemory.class, "a cache, stale after another process");
     add("4.2", BrokenRecords.CachesTheHead.class, "readHead is stale after another process");
     add("4.2", BrokenShortcuts.RefreshesTheHeadByVersion.class, "readHead misses an acquire");
+    add("4.2", BrokenShortcuts.TakesTheHeadFromItsFeed.class, "readHead trusts an open feed");
+    add("4.2", BrokenShortcuts.TakesTheHeadFromItsMerges.class, "readHead trusts a merged feed");
     add("4.2", BrokenSessions.ReadFences.class, "read raises the epoch");
     add("4.2", BrokenRecords.ReadsOneCommitBehind.class, "read is one commit behind");
     add("4.2", BrokenRecords.ListsOnePage.class, "listings end at 10,000 records");
