@@ -941,5 +941,44 @@
         <test.networkSeconds>60</test.networkSeconds>
       </properties>
     </profile>
+    <profile>
+      <!-- Looks for mistakes that no test notices: see docs/testing.md. It takes too long for CI. -->
+      <id>pit</id>
+      <properties>
+        <!-- A guard is mostly lost with one call or one condition. -->
+        <mutators>VOID_METHOD_CALLS,NON_VOID_METHOD_CALLS,REMOVE_CONDITIONALS,CONDITIONALS_BOUNDARY,MATH</mutators>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <!-- The modules that are built on the way have none of the target classes. -->
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <excludedGroups>slow,full</excludedGroups>
+              <!-- Each mutant that hangs costs a new JVM, and each survivor repeats the searches. -->
+              <jvmArgs>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx512m,-Dtest.excluded=slow</jvmArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals><goal>mutationCoverage</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
