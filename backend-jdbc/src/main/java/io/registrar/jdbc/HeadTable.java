@@ -53,7 +53,12 @@ record HeadTable(Dialect dialect, RegistryName registry) {
         HeadRow::of);
   }
 
-  /** The version at which the epoch after this one began; empty if no longer retained. */
+  /** Whether the takeovers up to this head cannot have deleted the row of a later epoch. */
+  static boolean retainsAllAfter(long epoch, HeadRow head) {
+    return head.epoch() - KEPT_EPOCHS <= epoch;
+  }
+
+  /** The version at which the first retained epoch after this one began. */
   Optional<Long> versionAtNextEpoch(Handle handle, long epoch) {
     return SqlScripts.row(
         query(handle, Sql.NEXT_EPOCH).bind("epoch", epoch), row -> row.getLong(1));

@@ -123,12 +123,15 @@ final class JdbcCommitResolver {
 
   /** A later epoch has fenced any delayed commit. The epoch history shows our last version. */
   private Resolution overtaken(Handle handle) throws StorageException {
+    Optional<Long> end = database.heads().versionAtNextEpoch(handle, known.epoch());
+    // Read second, so that it shows every takeover that had shortened the history.
     HeadRow head = database.head(handle);
     if (head.epoch() < known.epoch()) {
       throw neither(head);
     }
-    Optional<Long> end = database.heads().versionAtNextEpoch(handle, known.epoch());
-    if (end.isEmpty()) {
+    // A later epoch's row can prove that nothing was committed, but not who made a commit.
+    boolean complete = HeadTable.retainsAllAfter(known.epoch(), head);
+    if (end.isEmpty() || (!complete && end.get() > known.version())) {
       throw new CommitUnknownException(
           "epoch "
               + known.epoch()
