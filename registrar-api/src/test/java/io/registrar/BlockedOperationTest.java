@@ -3,10 +3,13 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.RegistrarObserver.BatchReport;
+import io.registrar.RegistrarObserver.Failure;
 import io.registrar.ScriptedStorage.Gate;
 import io.registrar.internal.edit.SoleOperation;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
+import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.FencedException;
 import java.time.Duration;
 import java.util.List;
@@ -15,10 +18,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What callers are told when a registrar gives up on a writer that is stuck in their code. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -94,6 +100,39 @@ class BlockedOperationTest {
     assertEnded(large.get(0));
     assertEnded(ahead);
     assertThat(registrar.terminated().join().reason()).isEqualTo(Termination.Reason.FENCED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBatchInFlightThatFailsAfterItsEffectIsUnknown(boolean byABug) throws Exception {
+    lead(RegistrarObserver.NONE);
+    var large =
+        holdLargeCommit(
+            (session, batch, timeout) -> {
+              session.commit(batch, timeout);
+              if (byABug) {
+                throw new IllegalStateException("a bug in the backend");
+              }
+              throw new CommitUnknownException("no answer");
+            });
+    var ahead = registrar.apply(blocking());
+    stuck.reached.await();
+    largeCommit.open.countDown();
+
+    assertThatThrownBy(large.get(0)::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertEnded(ahead);
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aBatchInFlightThatHangsTooIsUnknown() throws Exception {
+    registrar = Registrar.recover(storage, options().storeTimeout(Duration.ofMillis(500)).build());
+    var large = holdLargeCommit((session, batch, timeout) -> session.commit(batch, timeout));
+    var ahead = registrar.apply(blocking());
+
+    assertThatThrownBy(large.get(0)::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertEnded(ahead);
   }
 
   @Test

@@ -3,6 +3,8 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.RegistrarObserver.BatchReport;
+import io.registrar.RegistrarObserver.Failure;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
@@ -175,6 +177,7 @@ class RegistrarFailureTest {
   @Tag("slow")
   void aStorageThatDoesNotComeBackIsGivenUp() throws Exception {
     registrar = Registrar.recover(storage, options().storeTimeout(Duration.ofMillis(50)).build());
+    registrar.confirmLeadership(Duration.ofSeconds(60)); // the commit must not pass for another one
     ScriptedStorage.Gate gate = storage.thenWait();
     CompletableFuture<Outcome<Agent>> inFlight = admit("a1");
     gate.reached.await();

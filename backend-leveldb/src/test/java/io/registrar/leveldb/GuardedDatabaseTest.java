@@ -32,6 +32,8 @@ import org.iq80.leveldb.DBException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What ends the process, or goes unnoticed, when the native library is left to itself. */
 @Timeout(60)
@@ -138,12 +140,19 @@ class GuardedDatabaseTest {
     }
   }
 
-  @Test
-  void afterAFailedSyncNothingMoreIsDoneUntilReopening() throws Exception {
+  static List<Throwable> writeFailures() {
+    return List.of(
+        new DBException("IO error: injected"), new InternalError("a fault in a mapped file"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("writeFailures")
+  void afterAFailedSyncNothingMoreIsDoneUntilReopening(Throwable failure) throws Exception {
     Map<String, String> before = TestStores.smallStore(work);
     AtomicInteger writes = new AtomicInteger();
     try (Storage storage =
-        LevelDbStorage.open(TestStores.root(work), TestStores.files(work), failingAt(3, writes))) {
+        LevelDbStorage.open(
+            TestStores.root(work), TestStores.files(work), failingAt(3, writes, failure))) {
       StorageSession session = TestStores.acquire(storage);
       session.commit(put("good", "1"), SOON);
       assertThatThrownBy(() -> session.commit(put("doubtful", "1"), SOON))
@@ -160,6 +169,19 @@ class GuardedDatabaseTest {
     Map<String, String> after = TestStores.contents(work);
     assertThat(after.remove("good")).isEqualTo("1");
     assertThat(after).isEqualTo(before);
+  }
+
+  @Test
+  void aTakeoverThatMayBeOnTheDiskLeavesNoLeadToConfirm() throws Exception {
+    TestStores.smallStore(work);
+    try (Storage storage =
+        LevelDbStorage.open(
+            TestStores.root(work), TestStores.files(work), failingAt(2, new AtomicInteger()))) {
+      StorageSession session = TestStores.acquire(storage);
+      assertThatThrownBy(() -> TestStores.acquire(storage))
+          .isInstanceOf(UnavailableException.class);
+      assertThatThrownBy(() -> session.confirm(SOON)).isInstanceOf(UnavailableException.class);
+    }
   }
 
   @Test
@@ -245,6 +267,11 @@ class GuardedDatabaseTest {
 
   /** A native database whose write of this number fails without having written. */
   private static Engines.Engine failingAt(int failing, AtomicInteger writes) throws Exception {
+    return failingAt(failing, writes, new DBException("IO error: injected"));
+  }
+
+  private static Engines.Engine failingAt(int failing, AtomicInteger writes, Throwable failure)
+      throws Exception {
     Engines.Engine engine = Engines.choose(EngineChoice.NATIVE, OptionSpelling.FLAGS);
     return directory -> {
       DB database = engine.open(directory);
@@ -254,7 +281,7 @@ class GuardedDatabaseTest {
               new Class<?>[] {DB.class},
               (proxy, method, arguments) -> {
                 if (method.getName().equals("write") && writes.incrementAndGet() == failing) {
-                  throw new DBException("IO error: injected");
+                  throw failure;
                 }
                 try {
                   return method.invoke(database, arguments);

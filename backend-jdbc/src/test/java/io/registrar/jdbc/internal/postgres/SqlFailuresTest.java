@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.util.PSQLException;
+import org.postgresql.util.PSQLState;
 import org.postgresql.util.ServerErrorMessage;
 
 /** Which of the server's errors prove that a commit had no effect. */
@@ -25,6 +27,26 @@ class SqlFailuresTest {
   void anErrorThatTheSessionSurvives(String state, boolean rolledBack) throws Exception {
     SQLException error = failureOf("do $$ begin raise sqlstate '" + state + "'; end $$");
     assertThat(PostgresFailures.isRolledBack(error)).isEqualTo(rolledBack);
+  }
+
+  /** A connection, a shutdown, a disk or a proxy can fail after the commit. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "08006", "08P01", "25P03", "53300", "57P01", "57P02", "58030", "XX000", "XX001", "40"
+      })
+  void anErrorThatCanFollowTheCommitProvesNothing(String state) {
+    SQLException error = new PSQLException(new ServerErrorMessage("SERROR\0C" + state + "\0Mx\0"));
+    assertThat(PostgresFailures.isRolledBack(error)).isFalse();
+  }
+
+  @Test
+  void anErrorThatTheServerDidNotSendProvesNothing() {
+    assertThat(PostgresFailures.isRolledBack(new SQLException("of a pool", "40001"))).isFalse();
+    assertThat(
+            PostgresFailures.isRolledBack(
+                new PSQLException("of the driver", PSQLState.OUT_OF_MEMORY)))
+        .isFalse();
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,46 @@ class ReplicaLoopTest {
                 return withdrawn.get() == null;
               });
     }
+  }
+
+  @Test
+  void aRequestThatWasWithdrawnInTimeNeverReachesTheReplica() throws Exception {
+    try (ReplicaLoop loop = restore(TestReplicas.store(root, SELF))) {
+      AtomicBoolean reached = new AtomicBoolean();
+      loop.ask(
+              request -> {
+                reached.set(true);
+                return new Input.Read(request);
+              })
+          .cancel();
+      loop.start();
+      TestReplicas.acquire(loop);
+      assertThat(reached).isFalse();
+    }
+  }
+
+  @Test
+  void aRequestThatTheReplicaDoesNotGiveBackIsUnknown() throws Exception {
+    try (ReplicaLoop loop = restore(TestReplicas.store(root, SELF))) {
+      PendingRequest neverAnswered = loop.ask(request -> new Input.Resign());
+      loop.start();
+      TestReplicas.acquire(loop);
+      neverAnswered.cancel();
+      assertUnknown(neverAnswered.await(TestReplicas.CALL));
+    }
+  }
+
+  @Test
+  void aRequestWhoseWithdrawalIsInterruptedIsUnknown() throws Exception {
+    PendingRequest request = new PendingRequests().begin(it -> Thread.currentThread().interrupt());
+    request.claim();
+    Delivery end = request.awaitOrCancel(0);
+    assertThat(Thread.interrupted()).isTrue();
+    assertUnknown(end);
+  }
+
+  private static void assertUnknown(Delivery end) {
+    assertThat(((Delivery.Settled) end).result()).isEqualTo(new RequestResult.Unknown());
   }
 
   private static WeakReference<PendingRequest> withdrawn(ReplicaLoop loop) throws Exception {

@@ -1,0 +1,85 @@
+package io.registrar.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.runtime.LogNode;
+import io.registrar.log.internal.runtime.ReplicaListener;
+import io.registrar.log.node.LogOptions;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.replica.ReplicaStatus;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An entry is chosen, but its writer does not hear of it. */
+class AppendInDoubtTest {
+  private static final Duration CALL = Duration.ofSeconds(60);
+
+  private final EntryMonitor monitor = new EntryMonitor();
+  private final CompletableFuture<Void> resumed = new CompletableFuture<>();
+  private volatile Runnable whenChosen = () -> {};
+  @TempDir private Path root;
+
+  @Test
+  void theReplicaFails() throws Exception {
+    assertUnknown(
+        () -> {
+          throw new IllegalStateException("a fault of the replica");
+        });
+  }
+
+  @Test
+  void theWriterGivesUpWhileTheReplicaHangs() throws Exception {
+    Thread writer = Thread.currentThread();
+    assertUnknown(
+        () -> {
+          writer.interrupt();
+          resumed.join();
+        });
+  }
+
+  private void assertUnknown(Runnable fault) throws Exception {
+    try (LogNode node = LogNode.open(LogOptions.alone(root.resolve("log")), listener())) {
+      node.loop().await(ReplicaStatus::votes, CALL.toNanos());
+      Delivery begun =
+          node.loop()
+              .ask(id -> new Input.Acquire(id, Bytes.EMPTY, 0))
+              .awaitOrCancel(CALL.toNanos());
+      LogWriter writer = new LogWriter(node.loop(), monitor, ((Delivery.Acquired) begun).epoch());
+      whenChosen = fault;
+      Throwable told = catchThrowable(() -> writer.append(new byte[1], CALL));
+      whenChosen = () -> {};
+      Thread.interrupted();
+      resumed.complete(null);
+
+      assertThat(told).isInstanceOf(AppendUnknownException.class);
+      assertThatThrownBy(() -> writer.append(new byte[1], CALL))
+          .isInstanceOf(LogUnavailableException.class)
+          .cause()
+          .isSameAs(told);
+    }
+  }
+
+  private ReplicaListener listener() {
+    return (ReplicaListener)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ReplicaListener.class},
+            (self, method, arguments) -> {
+              if (method.getName().equals("chosen")
+                  && ((Entry) arguments[1]).content() instanceof Content.Append) {
+                whenChosen.run();
+              }
+              return method.invoke(monitor, arguments);
+            });
+  }
+}
