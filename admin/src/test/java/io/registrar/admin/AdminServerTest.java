@@ -105,6 +105,9 @@ class AdminServerTest {
         "ip=0.0.0.0 hostname=m authenticate_http_readonly=false | anybody who reaches",
         "ip=0.0.0.0 authenticate_http_readonly=false authenticate_http_readwrite=false | hostname=NAME",
         "authenticate_http_readonly=true | nobody could log in",
+        "ip=0.0.0.0 authenticate_http_readwrite=false | anybody who reaches",
+        "tls_ca=c | tls_ca requires both",
+        "local_administration=yes | got 'yes'",
         "tls_key=k | tls_cert and tls_key must be given together",
         "private_kinds=secrets | 'secrets' is not among this master's types",
         "private_kinds=secret | private_kinds needs credentials"

@@ -6,24 +6,32 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.javalin.http.Handler;
 import io.registrar.Principal;
 import io.registrar.RequestKey;
 import io.registrar.admin.EmbeddedMaster.Note;
 import io.registrar.admin.internal.AdminPort;
+import io.registrar.admin.internal.access.Identity;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.EmbedderOptions;
+import io.registrar.admin.internal.http.Caller;
+import io.registrar.admin.internal.http.ErrorMapper;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.route.Extension;
+import io.registrar.internal.Role;
 import io.registrar.internal.expiry.Receipt;
 import io.registrar.leader.ElectorBuilder;
+import io.registrar.leader.LeaderElector;
 import io.registrar.login.DrawnSecret;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.RecordType;
 import io.registrar.record.SetAside;
 import io.registrar.spi.OptionSpelling;
+import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.internal.Requests;
+import io.registrar.testing.ForwardingStorage;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -35,6 +43,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -141,23 +150,113 @@ class PrivateKindsTest {
                     ctx -> {
                       throw new RequestException(409, VALUE);
                     });
-    Extension extension =
-        new Extension() {
-          @Override
-          public Collection<Resource> resources() {
-            return List.of(careless);
-          }
-        };
     try (AdminPort port =
         new AdminPort(
             EmbedderOptions.read(options, OptionSpelling.KEYS, List.of(EmbeddedMaster.SECRETS)))) {
-      URI at = port.server(extension).start();
+      URI at = serve(port, careless);
       for (String route : List.of("GET /new", "POST /status", "GET /failing")) {
         String[] parts = route.split(" ", 2);
         assertThat(ask(at, parts[0], parts[1], OPERATOR)).startsWith("403").doesNotContain(VALUE);
         assertThat(ask(at, parts[0], parts[1], ADMINISTRATOR)).contains(VALUE);
       }
     }
+  }
+
+  @Test
+  void openReadsDoNotOpenPrivateValues() throws Exception {
+    options = new HashMap<>(options);
+    options.put("authenticate_http_readonly", "false");
+    try (EmbeddedMaster leader = filled()) {
+      for (String path : List.of("/registry", "/snapshot", "/watch", "/history", "/records")) {
+        for (String query : QUERIES) {
+          assertThat(ask(leader.admin.address(), "GET", path + query, "unknown"))
+              .as(path + query)
+              .doesNotContain(VALUE);
+        }
+      }
+      assertThat(leader.status("GET", "/watch?records=true")).isEqualTo(401);
+      assertThat(leader.status("GET", "/snapshot?kind=note")).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void onlyAdministratorsReadReasons() throws Exception {
+    // A standby quotes the address of a leader that has no admin port.
+    try (LeaderElector leader = on("leader").address("rpc://" + VALUE).start()) {
+      SOON.until(() -> leader.registrar().isPresent());
+      try (EmbeddedMaster standby =
+              new EmbeddedMaster(on("standby"), options).awaitStatus("/health/in-order", 200);
+          var trouble = standby.elector.outOfOrder(VALUE)) {
+        URI port = standby.admin.address();
+        for (String path : List.of("/status", "/master", "/upgrade")) {
+          SOON.alias(path).until(() -> ask(port, "GET", path, ADMINISTRATOR).contains(VALUE));
+          assertThat(ask(port, "GET", path, OPERATOR)).as(path).doesNotContain(VALUE);
+        }
+        for (String path : List.of("/health/in-order", "/health/ready", "/redirect")) {
+          assertThat(ask(port, "GET", path, "unknown")).as(path).doesNotContain(VALUE);
+        }
+      }
+    }
+  }
+
+  @Test
+  void onlyAdministratorsReadWhyAStorageIsNotUpgraded() throws Exception {
+    var storage =
+        new ForwardingStorage(memory.open()) {
+          @Override
+          public void upgrade(int level, Duration timeout) throws UnavailableException {
+            throw new UnavailableException(VALUE);
+          }
+        };
+    try (var leader =
+        new EmbeddedMaster(
+            LeaderElector.on("memory", work.resolve("leader"), () -> storage), options)) {
+      URI port = leader.awaitLeads().admin.address();
+      SOON.until(() -> ask(port, "GET", "/upgrade", ADMINISTRATOR).contains(VALUE));
+      assertThat(ask(port, "GET", "/upgrade", OPERATOR)).contains("waitsFor").doesNotContain(VALUE);
+    }
+  }
+
+  @Test
+  void aStreamTellsNothingMoreToSomebodyWhoIsNoAdministrator() throws Exception {
+    var settings =
+        EmbedderOptions.read(options, OptionSpelling.KEYS, List.of(EmbeddedMaster.SECRETS));
+    try (AdminPort port = new AdminPort(settings)) {
+      Handler demoted =
+          ctx -> {
+            Runnable recheck = port.access().recheck(ctx);
+            Files.writeString(
+                work.resolve("credentials"), "a operator " + DrawnSecret.kept(ADMINISTRATOR));
+            settings.access().readAgain();
+            recheck.run();
+          };
+      Handler broken =
+          ctx -> {
+            Caller.setIdentity(ctx, new Identity("o", Role.OPERATOR, Identity.Speaks.FOR_ITSELF));
+            ctx.result(ErrorMapper.reason(new RequestException(503, VALUE), ctx));
+          };
+      URI at =
+          serve(
+              port,
+              routes ->
+                  routes
+                      .get("/demoted", Permission.READ, demoted)
+                      .get("/broken", Permission.READ, broken));
+
+      assertThat(ask(at, "GET", "/broken", ADMINISTRATOR)).startsWith("200").doesNotContain(VALUE);
+      assertThat(ask(at, "GET", "/demoted", ADMINISTRATOR)).startsWith("403");
+    }
+  }
+
+  private static URI serve(AdminPort port, Resource resource) throws Exception {
+    Extension extension =
+        new Extension() {
+          @Override
+          public Collection<Resource> resources() {
+            return List.of(resource);
+          }
+        };
+    return port.server(extension).start();
   }
 
   private ElectorBuilder on(String name) {
