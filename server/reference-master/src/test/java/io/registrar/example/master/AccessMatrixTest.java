@@ -2,28 +2,28 @@ package io.registrar.example.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.tck.fault.internal.Requests;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Every route that openapi.json describes, asked by every role and by nobody, of the leader and of
  * a standby: who is let in is what the document says. It describes exactly what is served, so that
  * a route whose rule it does not tell is red here.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AccessMatrixTest {
-  private static final List<String> RANKS = List.of("reader", "operator", "administrator");
-
   @TempDir private static Path directory;
   private static RunningMaster leader;
   private static RunningMaster standby;
@@ -52,74 +52,87 @@ class AccessMatrixTest {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // last, since its administrator asks for a hand-over
   void accessMatchesTheOpenApiDocument() throws Exception {
     List<String> wrong = new ArrayList<>();
-    int asked = 0;
-    for (Map.Entry<String, JsonNode> path : ApiDescription.DOCUMENT.get("paths").properties()) {
-      for (Map.Entry<String, JsonNode> operation : path.getValue().properties()) {
-        for (String caller :
-            List.of("nobody", "agent", "stranger", "reader", "operator", "administrator")) {
-          for (RunningMaster master : List.of(leader, standby)) {
-            String method = operation.getKey().toUpperCase(Locale.ROOT);
-            int status = ask(master, method, target(path.getKey(), operation.getValue()), caller);
-            boolean in = status != 401 && status != 403;
-            asked++;
-            if (in != isLetIn(caller, operation.getValue())
-                || !in && (status == 401) != caller.equals("nobody")) {
-              wrong.add(
-                  method
-                      + " "
-                      + path.getKey()
-                      + " by "
-                      + caller
-                      + (master == leader ? " of the leader: " : " of a standby: ")
-                      + status);
-            }
+    assertThat(DescribedRoute.all()).hasSizeGreaterThan(50);
+    for (DescribedRoute route : DescribedRoute.all()) {
+      for (String caller :
+          List.of("nobody", "agent", "stranger", "reader", "operator", "administrator")) {
+        String[] login =
+            keys.header(caller).map(it -> new String[] {"Authorization", it}).orElse(new String[0]);
+        for (RunningMaster master : List.of(leader, standby)) {
+          int status = Requests.status(route.method(), route.at(master, "agent"), login);
+          if (!route.mayAnswer(caller, status)) {
+            wrong.add(
+                route
+                    + " by "
+                    + caller
+                    + (master == leader ? " of the leader: " : " of a standby: ")
+                    + status);
           }
         }
       }
     }
     assertThat(wrong).isEmpty();
-    assertThat(asked).isGreaterThan(600);
   }
 
-  private static boolean isLetIn(String caller, JsonNode operation) {
-    JsonNode rules = operation.path("security");
-    boolean in = rules.isMissingNode();
-    for (JsonNode rule : rules) {
-      String role = rule.at("/login/0").asText();
-      in |=
-          role.equals(caller)
-              || RANKS.contains(role) && RANKS.indexOf(caller) > RANKS.indexOf(role);
-    }
-    return in;
-  }
-
-  /** About the agent that is called agent, where it is about one; it need not be there. */
-  private static String target(String path, JsonNode operation) throws Exception {
-    StringBuilder target =
-        new StringBuilder(
-            path.replace("/members/{id}", "/members/9")
-                .replace("{id}", "agent")
-                .replace("{role}", "web")
-                .replace("{file}", "main.js"));
-    char before = '?';
-    for (JsonNode given : operation.path("parameters")) {
-      String reference = given.path("$ref").asText();
-      JsonNode parameter =
-          reference.isEmpty() ? given : ApiDescription.DOCUMENT.at(reference.substring(1));
-      if (parameter.path("in").asText().equals("query") && parameter.path("required").asBoolean()) {
-        target.append(before).append(parameter.get("name").asText()).append("=agent");
-        before = '&';
+  @Test
+  void headIsGuardedAsGetIs() throws Exception {
+    for (DescribedRoute route : DescribedRoute.all()) {
+      if (route.method().equals("GET") && !route.letsIn("nobody")) {
+        assertThat(Requests.status("HEAD", route.at(leader, "agent")))
+            .as("%s", route)
+            .isEqualTo(401);
       }
     }
-    return target.toString();
   }
 
-  private static int ask(RunningMaster master, String method, String target, String caller)
-      throws Exception {
-    String[] login =
-        keys.header(caller).map(it -> new String[] {"Authorization", it}).orElse(new String[0]);
-    return Requests.status(method, URI.create(master.address() + target), login);
+  /** Registering and changing an agent take the same roles, so only this flag tells them apart. */
+  @Test
+  void theFlagForWritesGuardsEveryChangeButRegistration() throws Exception {
+    String[] flags = {"--registry=in_memory", keys.flag(), "--authenticate_http_readwrite=true"};
+    try (RunningMaster master = RunningMaster.start(StorageCatalog.discover(), flags)) {
+      for (DescribedRoute route : DescribedRoute.all()) {
+        boolean registers = route.letsIn("agent") && route.method().equals("PUT");
+        if (!route.letsIn("reader") || route.path().equals("/login")) {
+          assertThat(Requests.status(route.method(), route.at(master, "agent")))
+              .as("%s", route)
+              .isEqualTo(registers ? 400 : 401);
+        }
+      }
+    }
+  }
+
+  @Test
+  void anAgentCannotSignWithAnotherName() {
+    String[] headers = claimingToAdminister("stranger");
+    leader.send("/agents/stranger", "PUT", RunningMaster.AGENT, headers);
+    leader.send("/agents/stranger/unreachable", "POST", "", headers);
+    leader.send("/agents/stranger", "PUT", RunningMaster.AGENT, headers);
+
+    var history = leader.send("/history?agent=stranger", "GET", "", claimingToAdminister("reader"));
+    assertThat(history.json().findValuesAsText("principal"))
+        .containsExactly("stranger", "stranger");
+  }
+
+  /** A small body takes a registration past the router, which the empty ones above go through. */
+  @ParameterizedTest
+  @CsvSource({
+    "reader, /agents/reader",
+    "agent, /agents/agent2",
+    "agent, /agents/other?id=agent",
+    "agent, /agent?id=agent&id=other"
+  })
+  void nobodyElseIsRegistered(String caller, String path) throws Exception {
+    String[] headers = claimingToAdminister(caller);
+    var answer = Requests.send("PUT", leader.address().resolve(path), RunningMaster.AGENT, headers);
+    assertThat(answer.statusCode()).isIn(400, 403);
+  }
+
+  private static String[] claimingToAdminister(String caller) {
+    return new String[] {
+      "Authorization", keys.header(caller).orElseThrow(), "X-Registrar-Principal", "administrator"
+    };
   }
 }
