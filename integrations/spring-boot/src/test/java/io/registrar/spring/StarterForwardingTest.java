@@ -77,6 +77,18 @@ class StarterForwardingTest {
     assertThat(standby.post("/echo", "", "Deny-At", leader.port()).statusCode()).isEqualTo(401);
   }
 
+  @ParameterizedTest
+  @CsvSource({"POST, forwarded", "POST, ask", "OPTIONS, forwarded"})
+  void theStandbysHeaderReplacesNoLogin(String method, String word) throws Exception {
+    String[] headers = {"Registrar-Forward", word, "Deny-At", leader.port()};
+    assertThat(Requests.status(method, leader.at("/echo"), headers)).isEqualTo(401);
+  }
+
+  @Test
+  void aClientCannotHideFromTheLeaderThatItWasForwarded() throws Exception {
+    assertThat(standby.post("/mark", "", "Registrar-Forward", "no").body()).isEqualTo("forwarded");
+  }
+
   @Test
   void aLoginByCertificateIsNotPassedOn() throws Exception {
     assertThat(standby.post("/echo", "", "Certificate", "yes").statusCode()).isEqualTo(421);

@@ -116,6 +116,11 @@ record WebInstance(ConfigurableApplicationContext context) implements AutoClosea
       }
     }
 
+    @PostMapping("/mark")
+    String mark(HttpServletRequest request) {
+      return request.getHeader("Registrar-Forward");
+    }
+
     @PostMapping("/headers")
     void headers(HttpServletResponse response) {
       IntStream.range(0, 150).forEach(n -> response.addIntHeader("Many", n));
