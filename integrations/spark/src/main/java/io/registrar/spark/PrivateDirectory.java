@@ -1,5 +1,6 @@
 package io.registrar.spark;
 
+import io.registrar.disk.DurableNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** Creates a directory that only its owner can use, by POSIX modes or else by an ACL. */
 final class PrivateDirectory {
@@ -22,9 +25,12 @@ final class PrivateDirectory {
       return;
     }
     if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      List<Path> missing =
+          Stream.iterate(directory.toAbsolutePath(), Files::notExists, Path::getParent).toList();
       Files.createDirectories(
           directory,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      missing.forEach(PrivateDirectory::syncName);
       return;
     }
     Files.createDirectories(directory);
@@ -34,6 +40,16 @@ final class PrivateDirectory {
       Files.delete(directory); // the next start would take it for an operator's
       throw new IOException(
           directory + " must be for its owner only; create it yourself: " + e.getMessage(), e);
+    }
+  }
+
+  /** The storage syncs only the names of the directories that it has created itself. */
+  private static void syncName(Path made) {
+    try {
+      DurableNames.sync(made.resolveSibling("."));
+    } catch (IOException e) { // a remote storage works without
+      LoggerFactory.getLogger(PrivateDirectory.class)
+          .warn("cannot sync the parent of {}: {}", made, e.toString());
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.registrar.fixture.disk.WatchedDisk;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
@@ -49,5 +50,15 @@ class PrivateDirectoryTest {
           .withMessageContaining("C:\\spark must be for its owner only");
       assertThat(Files.exists(work)).isFalse();
     }
+  }
+
+  @Test
+  void itsNameAndThoseOfNewParentsAreOnDisk(@TempDir Path parent) throws IOException {
+    WatchedDisk disk = new WatchedDisk(parent);
+
+    PrivateDirectory.create(disk.root().resolve("spark/work"));
+
+    assertThat(disk.steps()).contains("create spark/work");
+    assertThat(disk.atRisk()).isEmpty();
   }
 }
