@@ -95,6 +95,7 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
     Path old = unusedSibling(home, "before-recovery");
     write(fresh, recovery.alone(ensemble, entropy));
     note(fresh.resolve(NOTE), ensemble, old);
+    DurableNames.sync(fresh);
     Files.move(home, old, StandardCopyOption.ATOMIC_MOVE);
     try {
       Files.move(fresh, home, StandardCopyOption.ATOMIC_MOVE);
