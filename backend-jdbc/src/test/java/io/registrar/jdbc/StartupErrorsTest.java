@@ -220,6 +220,11 @@ class StartupErrorsTest {
     }
     try (Storage storage = database.open()) {
       StorageSession session = TestDatabase.lead(storage);
+      // A commit that would not wait for the disk violates this constraint.
+      database.sql(
+          "begin read write; set local statement_timeout = 0; set local lock_timeout = 0;"
+              + " alter table registrar_record"
+              + " add check (current_setting('synchronous_commit') <> 'off') not valid; commit");
       session.commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
       assertThat(TestDatabase.records(storage)).containsEntry("a", "1");
     }

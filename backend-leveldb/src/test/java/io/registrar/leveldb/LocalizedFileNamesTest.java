@@ -3,6 +3,7 @@ package io.registrar.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.disk.WatchedDisk;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -125,5 +126,25 @@ class LocalizedFileNamesTest {
 
     assertThatThrownBy(() -> TestStores.open(work)).isInstanceOf(DamagedException.class);
     assertThat(names()).containsAll(before);
+  }
+
+  @Test
+  void currentNamesAManifestThatIsOnDiskAtEveryStep() throws Exception {
+    String manifest = "MANIFEST-000002";
+    Files.writeString(work.resolve(inPersian(manifest)), "edits");
+    Files.writeString(work.resolve("CURRENT"), inPersian(manifest));
+    WatchedDisk disk = new WatchedDisk(work);
+
+    LocalizedFileNames.rename(disk.root());
+
+    assertThat(disk.steps())
+        .containsSubsequence(
+            "sync " + manifest,
+            "sync .",
+            "rename to CURRENT",
+            "sync .",
+            "delete " + inPersian(manifest),
+            "sync .");
+    assertThat(disk.atRisk()).isEmpty();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.registrar.fixture.disk.WatchedDisk;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
@@ -13,9 +14,11 @@ import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Leaves out the lock, because the locks of Jimfs exclude nobody. */
 class MastersFileTest {
@@ -63,6 +66,42 @@ class MastersFileTest {
       assertThatIOException().isThrownBy(() -> write(file)).withMessageContaining(file.toString());
       assertThat(disk.getPath("C:\\work")).isEmptyDirectory();
     }
+  }
+
+  @Test
+  void aChangeIsOnDisk(@TempDir Path directory) throws IOException {
+    WatchedDisk disk = new WatchedDisk(directory);
+
+    new MastersFile(disk.root().resolve("file")).change(lines -> List.of("line"), () -> true);
+
+    assertThat(disk.steps()).contains("rename to file");
+    assertThat(disk.atRisk()).isEmpty();
+  }
+
+  @Test
+  void aChangeKeepsTheOwnerAndTheGroup() throws IOException {
+    try (FileSystem disk =
+        Jimfs.newFileSystem(Configuration.unix().toBuilder().setAttributeViews("posix").build())) {
+      Path file = Files.createFile(disk.getPath("credentials"));
+      var names = disk.getUserPrincipalLookupService();
+      Files.setOwner(file, names.lookupPrincipalByName("master"));
+      Files.setAttribute(file, "posix:group", names.lookupPrincipalByGroupName("masters"));
+
+      PosixFileAttributes next = Files.readAttributes(write(file), PosixFileAttributes.class);
+
+      assertThat(next.owner().getName()).isEqualTo("master");
+      assertThat(next.group().getName()).isEqualTo("masters");
+    }
+  }
+
+  @Test
+  void aLinkInPlaceOfTheLockIsNotFollowed(@TempDir Path directory) throws IOException {
+    Files.createSymbolicLink(directory.resolve("file.lock"), directory.resolve("other"));
+
+    assertThatIOException()
+        .isThrownBy(
+            () -> new MastersFile(directory.resolve("file")).change(lines -> lines, () -> true));
+    assertThat(directory.resolve("other")).doesNotExist();
   }
 
   private static Path write(Path file) throws IOException {

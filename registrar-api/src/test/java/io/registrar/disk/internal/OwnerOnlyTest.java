@@ -50,9 +50,15 @@ class OwnerOnlyTest {
   void modesAreUsedWhereThereAreAny(@TempDir Path directory) throws IOException {
     OwnerOnly.makeDirectory(directory.resolve("a"));
     OwnerOnly.createFile(directory.resolve("file"));
+    OwnerOnly.open(directory.resolve("opened"), APPEND).close();
+    try (PendingFile backup = PendingFile.of(directory.resolve("backup"))) {
+      backup.publish();
+    }
 
     assertThat(mode(directory.resolve("a"))).isEqualTo("rwx------");
-    assertThat(mode(directory.resolve("file"))).isEqualTo("rw-------");
+    for (String name : List.of("file", "opened", "backup")) {
+      assertThat(mode(directory.resolve(name))).as(name).isEqualTo("rw-------");
+    }
     assertThat(mode(OwnerOnly.createTempFile(directory, "a", "b"))).isEqualTo("rw-------");
   }
 

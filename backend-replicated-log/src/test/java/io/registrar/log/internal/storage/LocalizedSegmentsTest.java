@@ -3,6 +3,7 @@ package io.registrar.log.internal.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.disk.WatchedDisk;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.internal.port.IncompatibleStoreException;
@@ -182,5 +183,19 @@ class LocalizedSegmentsTest {
           .isInstanceOf(FileAlreadyExistsException.class);
     }
     assertThat(current.resolve(SegmentName.of(1))).hasBinaryContent(first);
+  }
+
+  @Test
+  void eachRenameIsSyncedBeforeTheLossMarkerIsDeleted() throws IOException {
+    Files.move(current, home.resolve("set-aside-1"));
+    writeObituary();
+    inPersian(current, names(current));
+    WatchedDisk disk = new WatchedDisk(home);
+
+    LocalizedSegments.restore(
+        disk.root().resolve("current"), Optional.of(disk.root().resolve("set-aside-1")));
+
+    assertThat(disk.steps()).containsSequence("rename to current", "sync .");
+    assertThat(disk.atRisk()).isEmpty();
   }
 }

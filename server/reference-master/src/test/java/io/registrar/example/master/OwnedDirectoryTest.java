@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.registrar.example.master.flag.WorkDirectory;
+import io.registrar.fixture.disk.WatchedDisk;
 import io.registrar.tck.fault.ChildJvm;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +37,15 @@ class OwnedDirectoryTest {
           .contains(held.path() + " is in use by another master, process ")
           .contains(String.valueOf(ProcessHandle.current().pid()));
     }
+  }
+
+  @Test
+  void aNewDirectoryIsOnDisk() throws Exception {
+    WatchedDisk disk = new WatchedDisk(directory);
+
+    take(disk.root().resolve("work")).close();
+
+    assertThat(disk.steps()).containsSubsequence("create work", "sync .");
   }
 
   private String takenByAnotherProcess() throws Exception {

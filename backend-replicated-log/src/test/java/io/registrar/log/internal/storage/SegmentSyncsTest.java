@@ -1,0 +1,95 @@
+package io.registrar.log.internal.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.fixture.disk.WatchedDisk;
+import io.registrar.tck.fault.FileDamage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The syncs reach real files, which {@link PowerLossTest} replaces with a disk in memory. */
+class SegmentSyncsTest {
+  private static final SegmentSizes SMALL = new SegmentSizes(4096, 1024);
+  private static final String FIRST = "current/" + SegmentName.of(1);
+
+  @TempDir private Path directory;
+  private WatchedDisk disk;
+
+  @BeforeEach
+  void found() throws IOException {
+    disk = new WatchedDisk(directory);
+    try (SegmentedStore store = open()) {
+      store.append(SampleRecords.founded(), List::of);
+      store.sync();
+    }
+  }
+
+  @AfterEach
+  void nothingIsLeftAtRisk() {
+    assertThat(disk.atRisk()).isSubsetOf("content of lock");
+  }
+
+  @Test
+  void aFullSegmentIsSyncedBeforeTheNextAppearsAndEndedAfterwards() throws IOException {
+    String second = "current/" + SegmentName.of(2);
+    try (SegmentedStore store = open()) {
+      store.append(
+          List.of(SampleRecords.accepted(1, 5000)),
+          () -> SampleRecords.checkpoint(SampleRecords.ballot(1), 1, 0));
+    }
+
+    assertThat(disk.steps())
+        .containsSequence("sync " + FIRST, "create " + second + SegmentName.UNFINISHED)
+        .containsSubsequence("rename to " + second, "sync current", "write " + FIRST);
+  }
+
+  @Test
+  void openingSyncsWhatAKilledProcessLeft() throws IOException {
+    Path segment = disk.root().resolve(FIRST);
+    byte[] content = Files.readAllBytes(segment);
+    Files.delete(segment);
+    Files.write(segment, content);
+
+    open().close();
+  }
+
+  @Test
+  void aTornTailIsClearedOnDisk() throws IOException {
+    Path segment = directory.resolve(FIRST);
+    byte[] content = Files.readAllBytes(segment);
+    FileDamage.flip(segment, content.length / 2, 1);
+
+    open().close();
+
+    assertThat(segment).hasBinaryContent(content);
+  }
+
+  @Test
+  void aLogThatIsSetAsideStaysSo() throws IOException {
+    try (LockedReplicaDirectory home = LockedReplicaDirectory.open(disk.root())) {
+      home.setAside();
+    }
+
+    assertThat(disk.steps()).contains("rename to set-aside-1");
+  }
+
+  @Test
+  void aTruncationSyncsWhatMaySupersedeTheSegmentsToBeDeleted() throws IOException {
+    try (SegmentedStore store = open()) {
+      store.append(List.of(SampleRecords.learned(1, 10)), List::of);
+      assertThat(disk.atRisk()).contains("content of " + FIRST);
+
+      store.truncate(SampleRecords.footing(1));
+    }
+  }
+
+  private SegmentedStore open() throws IOException {
+    return SegmentedStore.open(disk.root(), SampleRecords.ID, SMALL);
+  }
+}
