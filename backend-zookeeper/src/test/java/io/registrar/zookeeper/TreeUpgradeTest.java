@@ -33,7 +33,7 @@ class TreeUpgradeTest {
   private final ZooKeeperStorageProvider next = new ZooKeeperStorageProvider(nextFormats());
   @AutoClose private EmbeddedServer server;
 
-  private static List<TreeFormat> nextFormats() {
+  static List<TreeFormat> nextFormats() {
     List<TreeFormat> formats = new ArrayList<>(TreeFormat.ALL);
     TreeFormat last = formats.get(formats.size() - 1);
     Set<String> children = new HashSet<>(last.children());

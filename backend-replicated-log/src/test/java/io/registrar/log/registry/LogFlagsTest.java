@@ -3,14 +3,18 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.log.net.Security;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,6 +56,29 @@ class LogFlagsTest {
           .hasMessageContaining("registrar member add");
     }
     open(Map.of()).close();
+  }
+
+  @Test
+  void noMixOfTheFlagsGivesLessSecurityThanWasAskedFor() {
+    List<String> names = List.of("log_tls_cert", "log_tls_key", "log_tls_ca", "log_insecure");
+    Security.MutualTls tls =
+        new Security.MutualTls(
+            directory.resolve("cert"), directory.resolve("key"), directory.resolve("ca"));
+    List<Object> values = List.of(tls.certificate(), tls.key(), tls.authority(), true);
+    Map<Integer, Security> valid =
+        Map.of(0, new Security.LoopbackOnly(), 0b0111, tls, 0b1000, new Security.Insecure());
+    for (int mix = 0; mix < 1 << names.size(); mix++) {
+      Map<String, String> flags = new TreeMap<>();
+      BitSet.valueOf(new long[] {mix}).stream()
+          .forEach(i -> flags.put(names.get(i), values.get(i).toString()));
+      if (valid.containsKey(mix)) {
+        assertThat(LogFlags.read(settings(flags)).security()).isEqualTo(valid.get(mix));
+      } else {
+        assertThatThrownBy(() -> LogFlags.read(settings(flags)), "%s", flags)
+            .isInstanceOf(IllegalArgumentException.class)
+            .hasMessageContaining("--log_tls_cert");
+      }
+    }
   }
 
   private Storage open(Map<String, String> flags) throws Exception {

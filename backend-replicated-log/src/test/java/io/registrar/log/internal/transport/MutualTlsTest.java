@@ -4,6 +4,7 @@ import static io.registrar.log.internal.transport.TestPeer.awaitBoth;
 import static io.registrar.log.internal.transport.TestPeer.awaitDelivery;
 import static io.registrar.log.internal.transport.TestPeer.options;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.tls.CertificateAuthority;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -256,6 +258,34 @@ class MutualTlsTest {
                     one.network.counters().peers().get(new MemberId(2)).reach()
                         == PeerState.Reach.NONE);
       }
+    }
+  }
+
+  @Test
+  void aClientLeavesAMemberWhoseAuthorityItNoLongerTrusts() throws IOException {
+    Path authority = Files.copy(client.authority(), directory.resolve("authority-of-client"));
+    Member member = new Member(new MemberId(1), new Incarnation(1));
+    try (SocketPeerNetwork one =
+            new SocketPeerNetwork(
+                options(1, 0).withSecurity(first),
+                () -> new PeerIdentity(member, Optional.empty()));
+        SocketLogClient asking =
+            SocketLogClient.open(
+                new Security.MutualTls(client.certificate(), client.key(), authority))) {
+      one.serve(
+          (request, answer) -> {
+            answer.send(TestPeer.bytes("more follows"));
+            new CountDownLatch(1).await();
+          });
+      one.start((from, frame) -> {});
+      SocketResponse answer = asking.ask(one.listening(), new ClientRequest.Status());
+      assertThat(answer.next(LONG)).isPresent();
+
+      Files.copy(firstOfOthers.authority(), authority, StandardCopyOption.REPLACE_EXISTING);
+
+      assertThatIOException()
+          .isThrownBy(() -> answer.next(LONG))
+          .withMessageContaining("no answer from");
     }
   }
 

@@ -2,6 +2,7 @@ package io.registrar.log.internal.transport;
 
 import static io.registrar.log.internal.transport.TestPeer.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.log.internal.port.ClientHandler;
@@ -196,6 +197,19 @@ class SocketLogClientTest {
           .isInstanceOf(IOException.class)
           .isNotInstanceOf(SocketTimeoutException.class)
           .hasRootCauseInstanceOf(ConnectException.class);
+    }
+  }
+
+  @Test
+  void withoutTlsOnlyALoopbackAddressIsAsked() throws IOException {
+    try (TestPeer member = TestPeer.start(1);
+        SocketLogClient client = SocketLogClient.open(new Security.LoopbackOnly())) {
+      // No loopback address, and yet it would lead only to the test's own member.
+      InetSocketAddress wildcard = new InetSocketAddress("0.0.0.0", member.address().getPort());
+
+      assertThatIOException()
+          .isThrownBy(() -> client.ask(wildcard, new ClientRequest.Status()))
+          .withMessageContaining("without TLS");
     }
   }
 }

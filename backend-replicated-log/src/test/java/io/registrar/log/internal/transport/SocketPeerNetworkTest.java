@@ -17,10 +17,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members on one machine that find one another, lose one another, and are told apart. */
 class SocketPeerNetworkTest {
@@ -258,5 +262,37 @@ class SocketPeerNetworkTest {
     one.close();
     assertThatThrownBy(() -> one.network.start((from, frame) -> {}))
         .isInstanceOf(IllegalStateException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void addressesAreLearnedOnlyFromTheSameEnsemble(boolean dials, boolean same) throws IOException {
+    Member second = new Member(new MemberId(2), new Incarnation(1));
+    MemberId third = new MemberId(3);
+    NetworkTiming patient = new NetworkTiming(TestPeer.QUICK.pulse(), LONG, LONG, LONG, LONG);
+    try (ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        TestPeer one =
+            TestPeer.start(options(1, 0).withTiming(patient), Optional.of(TestPeer.OURS))) {
+      InetSocketAddress here = TestPeer.loopback(port.getLocalPort());
+      PeerIdentity who =
+          new PeerIdentity(second, Optional.of(same ? TestPeer.OURS : new EnsembleId(2, 2)));
+      Bytes hello = Bytes.of(HelloCodec.write(new Hello(who, Map.of(third, here))));
+      if (dials) {
+        one.network.addresses().put(second.id(), here);
+      }
+      try (Socket socket =
+          dials ? port.accept() : new Socket(here.getAddress(), one.address().getPort())) {
+        Connection connection = Connection.over(socket, socket);
+        connection.write(new Packet(Packet.Kind.HELLO, hello));
+        if (!dials) {
+          connection.write(
+              new Packet(Packet.Kind.ADDRESSES, AddressCodec.write(Map.of(third, here))));
+        }
+        socket.shutdownOutput();
+        socket.getInputStream().readAllBytes(); // until the member has read all, and closes
+      }
+
+      assertThat(one.network.addresses().find(third).isPresent()).isEqualTo(same);
+    }
   }
 }

@@ -1,0 +1,86 @@
+package io.registrar.zookeeper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.registrar.fixture.zookeeper.EmbeddedServer;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.RegistryName;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.ZKUtil;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** ZooKeeper's nodes inherit no ACL, so each place that creates one must give it. */
+class AccessTest {
+  @TempDir private static Path directory;
+  @AutoClose private static EmbeddedServer server;
+  @AutoClose private static CuratorFramework owner;
+
+  @BeforeAll
+  static void start() throws Exception {
+    server = EmbeddedServer.start(directory, 0, Duration.ofMinutes(1));
+    owner =
+        CuratorFrameworkFactory.builder()
+            .connectString(server.connectString())
+            .authorization("digest", "ann:secret".getBytes(UTF_8))
+            .retryPolicy(new RetryOneTime(100))
+            .build();
+    owner.start();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"closed, digest:cdrwa", ", digest:cdrwa world:r"})
+  void everyNodeHasTheChosenAcl(String access, String expected) throws Exception {
+    String top = "/" + access;
+    Map<String, String> flags =
+        new HashMap<>(Map.of("zk", "zk://ann:secret@" + server.connectString() + top + "/below"));
+    if (access != null) {
+      flags.put("zk_access", access);
+    }
+    var provider = new ZooKeeperStorageProvider(TreeUpgradeTest.nextFormats());
+    try (Storage storage =
+        provider.open(
+            StorageSettings.read(provider, RegistryName.DEFAULT, directory, flags),
+            Registries.TIMEOUT)) {
+      assertThat(storage.election().campaign(new Candidate("m", "m"), Registries.TIMEOUT))
+          .isPresent();
+      Registries.commit(Registries.lead(storage), "a", "1");
+      storage.upgrade(2, Registries.TIMEOUT);
+
+      List<String> nodes = ZKUtil.listSubTreeBFS(owner.getZookeeperClient().getZooKeeper(), top);
+      assertThat(String.join(" ", nodes)).contains("/election/", "/journal/", "/agent:a", "/notes");
+      for (String node : nodes) {
+        assertThat(owner.getACL().forPath(node))
+            .as(node)
+            .map(acl -> acl.getId().getScheme() + ":" + ZKUtil.getPermString(acl.getPerms()))
+            .containsExactlyInAnyOrder(expected.split(" "));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"closed", "readable"})
+  void anAclWithoutAnOwnerIsRefused(String access) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () ->
+                Registries.open(
+                    "zk://" + server.connectString() + "/nobody", Map.of("zk_access", access)))
+        .withMessageContaining("needs credentials");
+  }
+}
