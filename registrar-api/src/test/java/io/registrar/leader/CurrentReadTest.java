@@ -131,6 +131,16 @@ class CurrentReadTest {
   }
 
   @Test
+  void aLeaderThatIsCutOffReadsNothing() throws Exception {
+    try (var leader = start(memory::open, "a")) {
+      leader.awaitLead(LONG);
+      memory.cutOff();
+      assertThatThrownBy(() -> leader.current(Duration.ofMillis(40)))
+          .isInstanceOf(UnavailableException.class);
+    }
+  }
+
+  @Test
   void aClosedMasterReadsNothing() throws Exception {
     var closed = start(memory::open, "a");
     closed.awaitLead(LONG);

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.Resumption;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.RecordType;
 import io.registrar.watch.Watch;
 import io.registrar.watch.Watch.Event;
+import io.registrar.watch.internal.WatchPosition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -161,6 +164,25 @@ class ResumedWatchTest {
     Event<Shard> later = next();
     assertThat(later.update().changes()).isEmpty();
     assertThat(later.position()).isNotEqualTo(first);
+  }
+
+  @Test
+  void onlyACurrentReadProvesThatAPositionWasLost() throws Exception {
+    var earlier = ElectorView.of(leader).copy().last().orElseThrow();
+    put(SHARD, "new");
+    String reached = positionAt(leader);
+    assertThat(
+            Resumption.of(leader, WatchPosition.parse(reached), earlier, System.nanoTime())
+                .wentBack())
+        .as("the leader has reached it meanwhile")
+        .isFalse();
+
+    memory.cutOff();
+    String[] parts = reached.split(":", -1);
+    var ahead = WatchPosition.parse(parts[0] + ":1:999:" + parts[3]);
+    assertThat(Resumption.of(leader, ahead, earlier, System.nanoTime()).wentBack())
+        .as("a successor may have reached it")
+        .isFalse();
   }
 
   @Test
