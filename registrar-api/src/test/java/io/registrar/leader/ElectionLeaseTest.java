@@ -60,6 +60,40 @@ class ElectionLeaseTest {
   }
 
   @Test
+  void aRegainedLeaseEndsTheTermIfAnotherHasLedMeanwhile() throws Exception {
+    try (BareTerm bare = new BareTerm()) {
+      bare.fence();
+      ElectionLease lease = hold(after(400));
+      Term term = bare.termWith(Optional.of(lease));
+      term.startMonitoring();
+      lease.startMonitoring();
+      memory.letLeaseRunOut();
+
+      assertThat(term.ending.over).succeedsWithin(LONG);
+      lease.resign();
+    }
+  }
+
+  @Test
+  void aLeaseThatIsRegainedAfterItsTermIsGivenBack() throws Exception {
+    Election election = election();
+    var own = new CompletableFuture<ElectionLease>();
+    ElectionLease.Campaign overtaken =
+        within -> {
+          own.join().resign();
+          return election.campaign(SELF, within);
+        };
+    own.complete(
+        new ElectionLease(
+            election.campaign(SELF, MOST).orElseThrow(), overtaken, MOST, after(400)));
+    own.join().startMonitoring();
+    memory.letLeaseRunOut();
+
+    assertThat(own.join().lost()).succeedsWithin(LONG);
+    assertThat(election.campaign(new Candidate("m2", ""), LONG)).isPresent();
+  }
+
+  @Test
   void leaseHeldByAnotherIsLost() throws Exception {
     ElectionLease lease = hold(after(10));
     memory.depose();

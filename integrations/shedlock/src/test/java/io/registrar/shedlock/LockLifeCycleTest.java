@@ -170,6 +170,23 @@ class LockLifeCycleTest {
   }
 
   @Test
+  void aWaitingRequestDoesNotRepeatARunThatOvertookIt() throws Exception {
+    var address = new CompletableFuture<String>();
+    electors.add(LeaderElector.on("memory", work, memory::open).address(address).start());
+    var election = new FirstElection(electors.get(0));
+    var request = new FutureTask<>(() -> election.admits("a"));
+    synchronized (election) { // holds the request up as it begins to wait
+      Thread thread = new Thread(request);
+      thread.start();
+      await().atMost(PATIENCE).until(() -> thread.getState() == Thread.State.BLOCKED);
+      address.complete("http://late");
+      electors.get(0).awaitLead(PATIENCE);
+      assertThat(election.admits("a")).isTrue();
+    }
+    assertThat(request.get()).isFalse();
+  }
+
+  @Test
   void aRunIsWaitedForInALaterTermToo() throws Exception {
     LeaderElector elector = start(memory);
     Registrar first = elector.awaitLead(PATIENCE);

@@ -3,7 +3,9 @@ package io.registrar.shedlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +27,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LockRulesTest {
   static IntStream seeds() {
     return IntStream.range(0, Integer.getInteger("registrar.lockSeeds", 8));
+  }
+
+  @Test
+  void aLockLastsToItsLastNanosecond() {
+    var nanos = new AtomicLong();
+    var countdown = new LockCountdown(nanos::get);
+    var lock = new StoredLock("a", "grant", 1);
+    assertThat(countdown.millisLeft(lock)).isOne();
+    nanos.set(999_999);
+    assertThat(countdown.millisLeft(lock)).isOne();
+    nanos.set(1_000_000);
+    assertThat(countdown.millisLeft(lock)).isZero();
   }
 
   @ParameterizedTest(name = "seed {0}")
