@@ -25,8 +25,10 @@ class PromisedHttpTest {
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void theMasterAnswersAsItDid(@TempDir Path work) throws Exception {
-    try (ChildJvm master =
-        ChildJvm.start(Main.class, Duration.ofMinutes(2), "--port=0", "--work_dir=" + work)) {
+    // GET /logging shows the configuration, which would otherwise be that of the command's jar.
+    List<String> logging = List.of("-Dlogback.configurationFile=only-errors.xml");
+    List<String> flags = List.of("--port=0", "--work_dir=" + work);
+    try (ChildJvm master = ChildJvm.start(Main.class, Duration.ofMinutes(2), logging, flags)) {
       String url = master.await(LEADS).substring(LEADS.length()).split("[ ,]")[0];
       Conversation conversation = new Conversation(url);
       SoftAssertions all = new SoftAssertions();
