@@ -945,8 +945,8 @@
       <!-- Looks for mistakes that no test notices: see docs/testing.md. It takes too long for CI. -->
       <id>pit</id>
       <properties>
-        <!-- A guard is mostly lost with one call or one condition. -->
-        <mutators>VOID_METHOD_CALLS,NON_VOID_METHOD_CALLS,REMOVE_CONDITIONALS,CONDITIONALS_BOUNDARY,MATH</mutators>
+        <!-- A guard is mostly lost with one call or one condition. The condition of a filter is what a lambda returns. -->
+        <mutators>VOID_METHOD_CALLS,NON_VOID_METHOD_CALLS,REMOVE_CONDITIONALS,TRUE_RETURNS,CONDITIONALS_BOUNDARY,MATH</mutators>
       </properties>
       <build>
         <plugins>
