@@ -54,7 +54,9 @@ public final class ProgressLines implements AutoCloseable {
   }
 
   public void failed(String message) {
-    LOG.warn("{} {} has failed: {}", ctx.method(), ctx.path(), message);
+    // A failed move repeats its flags, and a URL among them may hold a password.
+    String redacted = message.replaceAll("://[^/]*@", "://...@");
+    LOG.warn("{} {} has failed: {}", ctx.method(), ctx.path(), redacted);
     line(json -> json.writeStringField("error", message));
   }
 
