@@ -1,5 +1,6 @@
 package io.registrar.admin.internal.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.admin.internal.access.AccessRules;
@@ -10,6 +11,9 @@ import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.spi.OptionSpelling;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.jetty.server.ConnectionMetaData;
@@ -20,8 +24,11 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
  * The guards that ask where a request comes from. No socket is open, so any address can be tried.
@@ -66,12 +73,37 @@ class RequestSourceTest {
     }
   }
 
+  @Test
+  void guessesCountAgainstTheAddressThatTheyComeFrom(@TempDir Path work) throws Exception {
+    String line = "ann administrator " + BCrypt.hashpw("right", BCrypt.gensalt(4));
+    var options = Map.of("credentials", Files.writeString(work.resolve("logins"), line).toString());
+    AccessRules rules = EmbedderOptions.read(options, OptionSpelling.KEYS, List.of()).access();
+    var logins = new Authenticator(rules);
+    String guess =
+        "Authorization: Basic " + Base64.getEncoder().encodeToString("ann:guess".getBytes(UTF_8));
+
+    // The header is the caller's own word, and so buys no more guesses.
+    String answer = "";
+    for (int n = 0; n < 100 && !answer.startsWith("HTTP/1.1 429"); n++) {
+      answer = ask(rules, logins, "192.0.2.10", "POST", guess + "\r\nX-Forwarded-For: 10.0.0." + n);
+    }
+
+    assertThat(answer).startsWith("HTTP/1.1 429");
+    assertThat(ask(rules, logins, "192.0.2.11", "POST", guess)).startsWith("HTTP/1.1 401");
+  }
+
   private static String ask(String remote, String method, String headers) throws Exception {
     Map<String, String> options =
         Map.of("local_administration", "true", "http_hosts", "ops.example");
     AccessRules rules = EmbedderOptions.read(options, OptionSpelling.KEYS, List.of()).access();
+    return ask(rules, new Authenticator(rules), remote, method, headers);
+  }
+
+  private static String ask(
+      AccessRules rules, Authenticator logins, String remote, String method, String headers)
+      throws Exception {
     var authorizer = new Authorizer(rules);
-    var access = new AccessFilter(new Authenticator(rules), authorizer, rules);
+    var access = new AccessFilter(logins, authorizer, rules);
     var origins = new CrossOriginFilter(rules, authorizer);
     origins.setHandler(
         new Handler.Abstract() {
