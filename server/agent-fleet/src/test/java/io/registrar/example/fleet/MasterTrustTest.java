@@ -9,14 +9,17 @@ import io.registrar.login.Login;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 @Tag("slow")
 class MasterTrustTest {
@@ -58,6 +61,24 @@ class MasterTrustTest {
       assertThat(master.logins())
           .isEqualTo(
               trusted ? List.of(basic(population.id(0) + ":two"), basic("reader:one")) : List.of());
+    }
+  }
+
+  @Test
+  void theFlagsNameTheSecretAndTheAuthority() throws Exception {
+    Path credential = Files.writeString(directory.resolve("credential"), "reader one");
+    Path journal = directory.resolve("journal");
+    FleetJournal.append(journal, 1, new ExpectedStates()).close();
+    try (HttpsStub master = new HttpsStub(directory, "IP:127.0.0.1", BODY)) {
+      new CommandLine(Main.class)
+          .execute(
+              "--check",
+              "--master=" + master.address(),
+              "--file=" + journal,
+              "--credential=" + credential,
+              "--tls-ca=" + master.authority());
+
+      assertThat(master.logins()).containsExactly(basic("reader:one"));
     }
   }
 
