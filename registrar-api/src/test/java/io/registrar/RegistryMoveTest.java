@@ -212,10 +212,11 @@ class RegistryMoveTest {
     assertThatThrownBy(() -> both.takeBack(OLD)).hasMessage("away");
     assertThat(List.of(state(old), state(target)))
         .containsExactly(RegistryState.MOVED, RegistryState.MOVED);
-    both.takeBack(OLD);
+    both.takeBack(new Place("old", "--registry=old --zk=zk://me:hunter2@host/a"));
     assertThat(List.of(state(old), state(target)))
         .containsExactly(RegistryState.ACTIVE, RegistryState.MOVED);
     assertThatThrownBy(() -> Registrar.recover(target, plain()))
+        .hasMessageContaining("zk://...@host/a")
         .hasMessageContainingAll("back to --registry=old", "start this master with those flags");
     assertThat(Witness.in(work, "old").otherBackend())
         .as("this machine had been told of the new place")

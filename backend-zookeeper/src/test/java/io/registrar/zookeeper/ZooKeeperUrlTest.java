@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ZooKeeperUrlTest {
   @ParameterizedTest
@@ -26,5 +27,28 @@ class ZooKeeperUrlTest {
     assertThatThrownBy(() -> ZooKeeperUrl.parse("zk://me:half/secret@host:2181/path"))
         .hasMessageContaining("%2F")
         .hasMessageNotContaining("half");
+  }
+
+  @Test
+  void neitherTheUrlNorItsLoginPrintsThePassword() {
+    ZooKeeperUrl url = ZooKeeperUrl.parse("zk://me:hunter2@host:2181/path");
+
+    assertThat(url).hasToString("zk://host:2181/path");
+    assertThat(url.credentials().orElseThrow()).hasToString("user me");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "zk://hunter2@host/a",
+        "zk://:hunter2@host/a",
+        "zk://hunter2:@host/a",
+        "zk://me:a@hunter2@host:port/a",
+        "zookeeper://me:a@hunter2@host/a"
+      })
+  void noRefusalQuotesThePassword(String url) {
+    assertThatThrownBy(() -> ZooKeeperUrl.parse(url))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageNotContaining("hunter2");
   }
 }

@@ -3,9 +3,11 @@ package io.registrar.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -52,5 +54,48 @@ class WatchedFilesTest {
       watched.readAgain();
       assertThat(watched.current()).isOne();
     }
+  }
+
+  /** A new secret is as long as the one that it revokes, and a copy may keep the time. */
+  @Test
+  void eachSignOfAChangeIsEnoughAlone() throws Exception {
+    Path steady = Files.createFile(directory.resolve("steady"));
+    try (var byTime = watch(steady, "time");
+        var bySize = watch(steady, "size");
+        var byKey = watch(steady, "key")) {
+      Files.writeString(directory.resolve("time"), "new");
+      write("size", "newer");
+      Files.move(write("next", "new"), directory.resolve("key"), StandardCopyOption.ATOMIC_MOVE);
+
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(
+              () ->
+                  assertThat(List.of(byTime.current(), bySize.current(), byKey.current()))
+                      .containsExactly("new", "newer", "new"));
+    }
+  }
+
+  @Test
+  void readingAgainNeedsNoSignAndKeepsWhatItHasIfTheFileIsGone() throws Exception {
+    try (var watched = watch(Files.createFile(directory.resolve("steady")), "file")) {
+      write("file", "new");
+      watched.readAgain();
+      assertThat(watched.current()).isEqualTo("new");
+
+      Files.delete(directory.resolve("file"));
+      watched.readAgain();
+      assertThat(watched.current()).isEqualTo("new");
+    }
+  }
+
+  private WatchedFiles<String> watch(Path first, String name) throws IOException {
+    Path file = write(name, "old");
+    return new WatchedFiles<>(List.of(first, file), () -> Files.readString(file));
+  }
+
+  private Path write(String name, String text) throws IOException {
+    Path file = Files.writeString(directory.resolve(name), text);
+    return Files.setLastModifiedTime(file, FileTime.fromMillis(0));
   }
 }

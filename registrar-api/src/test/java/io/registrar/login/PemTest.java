@@ -3,10 +3,12 @@ package io.registrar.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.registrar.internal.TlsMaterial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +71,15 @@ class PemTest {
     refused("rsa.old", "is not that of the certificate");
     refused("spare.key", "is not that of the certificate");
     refused("ec.pem", "holds no private key");
+  }
+
+  @Test
+  void whatWasReadNeverPrintsItsKey() throws Exception {
+    var read =
+        TlsMaterial.read(
+            directory.resolve("rsa.pem"), directory.resolve("rsa.key"), Optional.empty());
+
+    assertThat(read).hasToString(read.describe());
   }
 
   private static void refused(String key, String why) {

@@ -43,6 +43,11 @@ class LeaderPortTest {
   }
 
   @Test
+  void itListensAtTheGivenAddressAlone() {
+    assertThat(port.address().getAddress().getHostAddress()).isEqualTo("127.0.0.1");
+  }
+
+  @Test
   void onlyAClosedPortRefuses() throws IOException {
     assertThat(standby.dial(port.address(), "ann")).isEqualTo(Plain.INCONCLUSIVE);
     offer("1");
