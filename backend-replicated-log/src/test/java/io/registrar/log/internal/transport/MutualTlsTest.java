@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -54,6 +55,9 @@ class MutualTlsTest {
     ours = new CertificateAuthority(directory.resolve("ours"));
     first = tls(ours.issue("first", "member-1"));
     second = tls(ours.issue("second", "member-2", "host2.example"));
+    // A chain speaks only for its first certificate.
+    Files.write(
+        second.certificate(), Files.readAllBytes(ours.certificate()), StandardOpenOption.APPEND);
     client = tls(ours.issue("client"));
     CertificateAuthority other = new CertificateAuthority(directory.resolve("other"));
     firstOfOthers = tls(other.issue("first", "member-1"));

@@ -29,6 +29,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -151,7 +152,10 @@ class TlsTest {
   @Test
   void theMostSpecificCommonNameLogsIn() throws Exception {
     CertificateAuthority authority = new CertificateAuthority(directory);
-    authority.issue("alice", "DC=example,CN=Users,CN=alice", Instant.now());
+    Path shown =
+        authority.issue("alice", "DC=example,CN=Users,CN=alice", Instant.now()).certificate();
+    // The names of the rest of her chain are not hers either.
+    Files.write(shown, Files.readAllBytes(authority.certificate()), StandardOpenOption.APPEND);
     try (RunningMaster master =
         RunningMaster.start(
             StorageCatalog.discover(),
