@@ -50,6 +50,12 @@ class StarterLoginUrlTest {
         .hasMessageNotContaining("xy");
   }
 
+  @Test
+  void aUrlIsPrintedWithoutItsPassword() {
+    assertThat(new LoginUrl("jdbc:mariadb://h/d?Password=xy&a=1"))
+        .hasToString("jdbc:mariadb://h/d?a=1");
+  }
+
   private static BootDatabase of(String url) {
     var context = new GenericApplicationContext();
     TestPropertyValues.of(

@@ -16,6 +16,18 @@ class StarterPoolSettingsTest {
   @CsvSource({
     "sslMode, true",
     "trustStorePassword, true",
+    "tlsVersions, true",
+    "keyStore, true",
+    "keyPassword, true",
+    "pemKeyAlgorithm, true",
+    "serverCertificate, true",
+    "cipherSuites, true",
+    "fipsCompliantJsse, true",
+    "gssEncMode, true",
+    "scramMaxIterations, true",
+    "channelBinding, true",
+    "requireAuth, true",
+    "allowPublicKeyRetrieval, true",
     "azure.clientId, true",
     "useServerPrepStmts, false",
     "sessionVariables, false",
@@ -24,6 +36,14 @@ class StarterPoolSettingsTest {
   void onlySettingsOfTlsAndLoginsAreTaken(String name, boolean taken) {
     assertThat(PoolSecurity.among(Map.of(name, "a&b\n"), new LoginUrl("jdbc:mariadb://h/d")))
         .isEqualTo(taken ? Map.of(name, "a&b\n") : Map.of());
+  }
+
+  @Test
+  void whatPostgresDoesNotKnowIsTakenForAPlugin() {
+    var settings = Map.of("tenant", "a", "prepareThreshold", "1");
+
+    assertThat(PoolSecurity.among(settings, new LoginUrl("jdbc:postgresql://h/d")))
+        .containsOnlyKeys("tenant");
   }
 
   @ParameterizedTest

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
@@ -105,10 +107,56 @@ class StarterLeaderTrustTest {
   }
 
   @Test
+  void onlyTheTrustStoreOfTheForwardingBundleCounts() throws Exception {
+    var stores =
+        SslStoreBundle.of(
+            shop.getStores().getKeyStore(), Pem.PASSWORD, web.getStores().getTrustStore());
+    bundles.updateBundle("web", SslBundle.of(stores));
+
+    assertRefused(leader(shop), ADDRESS);
+  }
+
+  @Test
   void aReplacedAuthorityIsTrustedNoLonger() throws Exception {
     assertThat(reach(leader(web), ADDRESS)).isEmpty();
     bundles.updateBundle("web", shop);
     assertRefused(leader(web), ADDRESS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a.shop.example, true",
+    "shop.example, false",
+    "ashop.example, false",
+    "a.b.shop.example, false",
+    "a.shop.example.other, false",
+    ".shop.example, false",
+    "*.shop.example, false",
+    "a b.shop.example, false"
+  })
+  void aWildcardLendsItsChainToOneMoreLabel(String host, boolean lends) {
+    LeaderTls tls = serving("*.Shop.example", "other.example");
+
+    assertThat(tls.serverNameFor(host)).isEqualTo(lends ? host : "");
+    assertThat(tls.sockets(host) != tls.sockets("")).isEqualTo(lends);
+  }
+
+  @Test
+  void aNameWithABundleOfItsOwnDoesNotGetTheWildcards() {
+    LeaderTls tls = serving("*.shop.example", "own.shop.example");
+
+    assertThat(tls.sockets("own.shop.example")).isNotSameAs(tls.sockets("a.shop.example"));
+  }
+
+  private LeaderTls serving(String ofShop, String ofWeb) {
+    var settings =
+        new MockEnvironment()
+            .withProperty("server.ssl.server-name-bundles[0].server-name", ofWeb)
+            .withProperty("server.ssl.server-name-bundles[0].bundle", "web")
+            .withProperty("server.ssl.server-name-bundles[1].server-name", ofShop)
+            .withProperty("server.ssl.server-name-bundles[1].bundle", "shop");
+    var beans = new StaticListableBeanFactory(Map.of("bundles", bundles));
+    return new LeaderTls("web", beans.getBeanProvider(SslBundles.class), settings);
   }
 
   private void assertRefused(URI leader, String host) {
