@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class CredentialVerbTest {
@@ -73,6 +75,22 @@ class CredentialVerbTest {
         .allMatch(line -> line.matches(".* operator .* for-others"));
     assertThat(run("a@b", "--replace", "--certificate")).isZero();
     assertThat(file).hasContent("a%40b operator certificate for-others");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a reader certificate, a, a reader certificate",
+    "a administrator certificate for-others, a --role=reader, a reader certificate",
+    "b administrator certificate for-others, a, a agent certificate",
+    "'#a administrator certificate', '#a', %23a agent certificate"
+  })
+  void aNewLineGetsNoRightThatNobodyGaveIt(String before, String given, String after)
+      throws IOException {
+    Files.writeString(file, before + "\n");
+
+    assertThat(run((given + " --replace --certificate").split(" "))).isZero();
+
+    assertThat(Files.readAllLines(file)).endsWith(after);
   }
 
   @Test
