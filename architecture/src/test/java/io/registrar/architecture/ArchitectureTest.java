@@ -20,6 +20,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -63,6 +65,23 @@ class ArchitectureTest {
           .dependOnClassesThat(
               resideInAPackage("io.registrar..")
                   .and(resideOutsideOfPackage("io.registrar.disk..")));
+
+  /** No answer shows whether a comparison takes as long wherever the first difference is. */
+  @ArchTest
+  static final ArchRule proofsAreComparedInConstantTime =
+      classes()
+          .that()
+          .haveNameMatching(".*[.]CredentialHash[$](Generated|Password)")
+          .should()
+          .callMethod(MessageDigest.class, "isEqual", byte[].class, byte[].class);
+
+  @ArchTest
+  static final ArchRule secretsAreDrawnFromASecureSource =
+      classes()
+          .that()
+          .haveSimpleName("DrawnSecret")
+          .should()
+          .callMethod(SecureRandom.class, "nextBytes", byte[].class);
 
   @ArchTest
   static final ArchRule recordsKnowNoRegistrar =
