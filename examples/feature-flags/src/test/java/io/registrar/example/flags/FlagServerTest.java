@@ -9,6 +9,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -58,6 +61,10 @@ class FlagServerTest {
       redirected.add(put(port, "a", "on").orElseThrow().previousResponse().isPresent());
     }
     assertThat(redirected).containsExactlyInAnyOrder(true, false);
+    if (OS.LINUX.isCurrentOs()) { // other systems have only 127.0.0.1
+      // The port has no logins. If it listened at every address, this one would be taken too.
+      new ServerSocket(ports.get(0), 1, InetAddress.getByName("127.0.0.2")).close();
+    }
 
     try (BufferedReader one = events(ports.get(0));
         BufferedReader other = events(ports.get(1))) {
