@@ -3,12 +3,21 @@ package io.registrar.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InvalidClassException;
+import java.io.ObjectInputFilter;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Map;
 import org.apache.spark.SparkConf;
 import org.apache.spark.internal.config.Deploy;
@@ -86,6 +95,14 @@ class SparkSettingsTest {
   }
 
   @Test
+  void certificatesMakeRecordsPrivateToo() throws IOException {
+    conf.set("spark.registrar.admin.tls-ca", "file");
+    assertThat(SparkSettings.read(conf).admin()).containsEntry("private_kinds", "spark");
+    conf.set("spark.registrar.admin.authenticate-http-readwrite", "false");
+    assertThat(SparkSettings.read(conf).admin()).doesNotContainKey("private_kinds");
+  }
+
+  @Test
   void recoveryMayTakeLongerThanSparkWaits() throws IOException {
     assertThat(SparkSettings.read(conf).recoverWithin()).hasSeconds(70);
     conf.set("spark.worker.timeout", "100");
@@ -114,5 +131,31 @@ class SparkSettingsTest {
     assertThat(Deploy.RECOVERY_SERIALIZATION_FILTER().key()).isEqualTo(SparkSettings.FILTER);
     assertThat(Deploy.RECOVERY_SERIALIZATION_FILTER().defaultValueString())
         .isEqualTo(SparkSettings.DEFAULT_FILTER);
+  }
+
+  @Test
+  void aClassMustPassSparksFilterAndTheJvms() throws IOException {
+    record Foreign() implements Serializable {}
+    record BarredEverywhere() implements Serializable {}
+    // It cannot be taken back, and so names a class that no other test has.
+    ObjectInputFilter.Config.setSerialFilter(
+        ObjectInputFilter.Config.createFilter("!" + BarredEverywhere.class.getName()));
+
+    assertThat(isRead(new ArrayList<String>())).isTrue();
+    assertThat(isRead(new Foreign())).isFalse();
+    conf.set(SparkSettings.FILTER, "*");
+    assertThat(isRead(new Foreign())).isTrue();
+    assertThat(isRead(new BarredEverywhere())).isFalse();
+  }
+
+  private boolean isRead(Serializable value) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    try (var out = new ObjectOutputStream(bytes)) {
+      out.writeObject(value);
+    }
+    try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+      in.setObjectInputFilter(SparkSettings.read(conf).filter());
+      return catchThrowableOfType(InvalidClassException.class, in::readObject) == null;
+    }
   }
 }
