@@ -1,6 +1,7 @@
 package io.registrar.internal.witness;
 
 import io.registrar.Witness;
+import io.registrar.disk.DurableNames;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.record.JsonCodec;
@@ -18,12 +19,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads and writes the file of a {@link Witness}. Thread-safe. */
 public final class WitnessFile {
   /** The newest format that this program reads; without the field, a witness is of format 1. */
   public static final int FORMAT = 1;
 
+  private static final Logger LOG = LoggerFactory.getLogger(WitnessFile.class);
   private static final JsonCodec<LastSeen> CODEC = JsonCodec.of(LastSeen.class);
 
   /** A master's reader and its registrar may each have an instance for the same file. */
@@ -193,7 +197,20 @@ public final class WitnessFile {
   }
 
   private void replace(LastSeen seen) throws IOException {
+    boolean isFirst = !Files.exists(file);
     SyncedFiles.replace(file, fresh(), ByteBuffer.wrap(CODEC.encode(seen, null)));
+    if (isFirst) {
+      syncName();
+    }
+  }
+
+  /** A later rename that is lost only makes the witness lag. Without the first there is none. */
+  private void syncName() {
+    try {
+      DurableNames.sync(file.resolveSibling("."));
+    } catch (IOException e) { // some file systems sync no directory
+      LOG.warn("cannot sync the directory of {}: {}", file, e.toString());
+    }
   }
 
   private Path fresh() {

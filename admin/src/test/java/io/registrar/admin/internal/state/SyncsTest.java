@@ -1,5 +1,6 @@
 package io.registrar.admin.internal.state;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Principal;
@@ -16,6 +17,8 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SyncsTest {
   private static final RecordType<Note> NOTES = RecordType.json("note", Note.class, Note::id);
@@ -37,22 +42,41 @@ class SyncsTest {
   @Test
   void theHistoryIsOnDiskBeforeItsMarkSaysSo() throws Exception {
     WatchedDisk disk = new WatchedDisk(directory);
+    appendAnEntry(disk);
+    assertThat(disk.steps())
+        .containsSubsequence(
+            "create audit", "sync .", "write audit", "sync audit", "write .audit.last");
+    assertThat(disk.atRisk()).allMatch(risk -> risk.endsWith(".audit.last"));
+  }
 
-    try (Registrar registrar = Registrar.recover(memory.open(), options)) {
-      registrar.applyAndWait(
-          edit -> {
-            edit.put(NOTES, new Note("key"));
-            edit.audit("set", NOTES, "key", "to a value");
-            return "";
-          },
-          Principal.MASTER);
-      AuditFile.follow(
-              registrar, disk.root().resolve("audit"), CompletableFuture.completedFuture(""))
-          .get();
-    }
+  @Test
+  void theNameOfTheHistoryIsSyncedOnceAfterEachRotation() throws Exception {
+    WatchedDisk disk = new WatchedDisk(directory);
+    Path file = Files.createDirectory(directory.resolve("logs")).resolve("real");
+    Files.createSymbolicLink(directory.resolve("audit"), Files.createFile(file));
+    appendAnEntry(disk);
+    appendAnEntry(disk);
+    assertThat(disk.steps()).containsOnlyOnce("sync logs").doesNotContain("sync .");
+  }
 
-    assertThat(disk.steps()).containsSubsequence("write audit", "sync audit", "write .audit.last");
-    assertThat(disk.atRisk()).doesNotContain("content of audit");
+  @Test
+  void aDirectoryThatCannotBeSyncedTakesTheHistory() throws Exception {
+    appendAnEntry(failingAt("sync ."));
+    assertThat(directory.resolve(".audit.last")).content(UTF_8).contains("to a value");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"write audit", "sync audit"})
+  void theMarkNamesNoEntryThatMayBeLost(String failing) throws Exception {
+    appendAnEntry(failingAt(failing));
+    assertThat(directory.resolve(".audit.last")).doesNotExist();
+  }
+
+  @Test
+  void anEntryIsAppendedAfterALineThatACrashHasTorn() throws Exception {
+    Path file = Files.writeString(directory.resolve("audit"), "{\"torn");
+    appendAnEntry(new WatchedDisk(directory));
+    assertThat(file).content(UTF_8).startsWith("{\"torn\n{").contains("to a value");
   }
 
   @Test
@@ -75,6 +99,32 @@ class SyncsTest {
 
     assertThat(disk.steps())
         .containsSubsequence("create work", "sync .", "rename to work/" + Witness.FILE_NAME);
-    assertThat(disk.atRisk()).noneMatch(risk -> risk.startsWith("early"));
+    assertThat(disk.atRisk()).isEmpty();
+  }
+
+  private WatchedDisk failingAt(String failing) throws IOException {
+    WatchedDisk disk = new WatchedDisk(directory);
+    disk.inject(
+        step -> {
+          if (step.equals(failing)) {
+            throw new IOException("Invalid argument");
+          }
+        });
+    return disk;
+  }
+
+  private void appendAnEntry(WatchedDisk disk) throws Exception {
+    try (Registrar registrar = Registrar.recover(memory.open(), options)) {
+      registrar.applyAndWait(
+          edit -> {
+            edit.put(NOTES, new Note("key" + registrar.registry().version()));
+            edit.audit("set", NOTES, "key", "to a value");
+            return "";
+          },
+          Principal.MASTER);
+      AuditFile.follow(
+              registrar, disk.root().resolve("audit"), CompletableFuture.completedFuture(""))
+          .get();
+    }
   }
 }
