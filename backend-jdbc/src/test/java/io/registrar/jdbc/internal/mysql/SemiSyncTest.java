@@ -14,8 +14,20 @@ class SemiSyncTest {
 
   @ParameterizedTest
   @CsvSource({
-    "10.11.8,true", "10.11.9,false", "11.0.6,true", "11.1.5,true", "11.1.6,false", "11.2.4,true",
-    "11.2.5,false", "11.3.2,true", "11.4.2,true", "11.4.3,false", "11.8.1,false", "12.0.2,false"
+    "10.11.8,true",
+    "10.11.9,false",
+    "11.0.6,true",
+    "11.1.5,true",
+    "11.1.6,false",
+    "11.2.4,true",
+    "11.2.5,false",
+    "11.3.2,true",
+    "11.4.2,true",
+    "11.4.3,false",
+    "11.5.1,true",
+    "11.5.2,false",
+    "11.8.1,false",
+    "12.0.2,false"
   })
   void olderVersionsRecoverAsReplicasByTheSwitchAlone(String version, boolean lossy) {
     variables.put("version", version + "-MariaDB-log");
