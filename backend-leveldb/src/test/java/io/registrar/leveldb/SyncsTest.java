@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.disk.WatchedDisk;
 import io.registrar.spi.RegistryName;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,5 +48,54 @@ class SyncsTest {
     String files = "registry.leveldb/registry.db";
     assertThat(disk.steps())
         .containsSubsequence("sync " + files, "write " + files + "/ACKNOWLEDGED");
+  }
+
+  @Test
+  void theMarkIsSyncedWhenTheStoreIsClosed() throws Exception {
+    PageCache.assumeVisible(directory);
+    TestStores.smallStore(directory);
+    assertThat(PageCache.isDirty(TestStores.files(directory).resolve(AcknowledgedMark.FILE)))
+        .isFalse();
+  }
+
+  /** Otherwise a power loss could bring the tail back, between older and newer writes. */
+  @Test
+  void aTornTailIsCutOffOnDisk() throws Exception {
+    PageCache.assumeVisible(directory);
+    TestStores.smallStore(directory);
+    Path files = TestStores.files(directory);
+    Path manifest = files.resolve(Files.readString(files.resolve("CURRENT")).strip());
+    byte[] whole = Files.readAllBytes(manifest);
+    Files.writeString(manifest, "torn", StandardOpenOption.APPEND);
+    StoreCheck.run(files).repair();
+    assertThat(manifest).hasBinaryContent(whole);
+    assertThat(PageCache.isDirty(manifest)).isFalse();
+  }
+
+  @Test
+  void aPaddedTableIsOnDiskAndTheOldOneWasNeverChanged() throws Exception {
+    PageCache.assumeVisible(directory);
+    byte[] unpadded = new byte[100];
+    Path table = Files.write(directory.resolve("000005.sst"), unpadded);
+    Path old = Files.createLink(directory.resolve("old"), table);
+    TablePadding.add(table);
+    assertThat(table).hasSize(unpadded.length + TablePadding.BYTES);
+    assertThat(PageCache.isDirty(table)).isFalse();
+    assertThat(old).hasBinaryContent(unpadded);
+  }
+
+  @Test
+  void everyFailureOfTheDiskIsReported() throws Throwable {
+    assertThat(
+            WatchedDisk.unreportedFailures(
+                directory,
+                disk -> {
+                  RootDirectory root = new RootDirectory(disk.root(), List.of(1, 2), "--path");
+                  root.claim();
+                  root.upgrade(2);
+                  AcknowledgedMark.create(disk.root(), 1).close();
+                  PortedFileNames.setCurrent(disk.root(), 2);
+                }))
+        .isEmpty();
   }
 }
