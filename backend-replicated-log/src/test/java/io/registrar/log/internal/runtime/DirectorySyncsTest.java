@@ -7,6 +7,7 @@ import io.registrar.log.ReplicatedLog;
 import io.registrar.log.internal.consensus.model.BootstrapRecord;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Start;
+import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.storage.SegmentSizes;
 import io.registrar.log.internal.storage.SegmentedStore;
 import io.registrar.log.node.LogOptions;
@@ -73,6 +74,19 @@ class DirectorySyncsTest {
 
     assertThat(disk.steps())
         .endsWith("delete log.ensemble", "sync .", "rename to log.set-aside-1", "sync .");
+  }
+
+  @Test
+  void theEnsembleIsNotRememberedAfterAFailureOfTheDisk() throws Throwable {
+    Member self = new Member(new MemberId(1), new Incarnation(1));
+    Membership alone = Membership.of(Position.ZERO, List.of(self));
+    assertThat(
+            WatchedDisk.unreportedFailures(
+                directory,
+                disk ->
+                    EnsembleFile.at(disk.root().resolve("file"), LogOptions.Beginning.ALLOWED)
+                        .keep(new EnsembleId(3, 4), alone, new AddressBook())))
+        .isEmpty();
   }
 
   private static void found(Path parent) throws Exception {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,9 +40,7 @@ class SegmentSyncsTest {
   void aFullSegmentIsSyncedBeforeTheNextAppearsAndEndedAfterwards() throws IOException {
     String second = "current/" + SegmentName.of(2);
     try (SegmentedStore store = open()) {
-      store.append(
-          List.of(SampleRecords.accepted(1, 5000)),
-          () -> SampleRecords.checkpoint(SampleRecords.ballot(1), 1, 0));
+      fill(store, 1);
     }
 
     assertThat(disk.steps())
@@ -70,6 +69,45 @@ class SegmentSyncsTest {
     assertThat(segment).hasBinaryContent(content);
   }
 
+  /** Its end frame goes where the torn one was, which may have left bytes further on. */
+  @Test
+  void aSegmentWhoseEndWasTornIsClearedAndEndedAtTheNextOpening() throws IOException {
+    Path segment = directory.resolve(FIRST);
+    AtomicReference<byte[]> unended = new AtomicReference<>();
+    disk.inject(
+        step -> {
+          if (step.equals("rename to current/" + SegmentName.of(2))) {
+            unended.set(Files.readAllBytes(segment));
+          }
+        });
+    try (SegmentedStore store = open()) {
+      fill(store, 1);
+    }
+    byte[] ended = Files.readAllBytes(segment);
+    Files.write(segment, unended.get());
+    FileDamage.flip(segment, unended.get().length - 1, 1);
+    open().close();
+    assertThat(segment).hasBinaryContent(ended);
+  }
+
+  @Test
+  void everyFailureOfTheDiskIsReported(@TempDir Path others) throws Throwable {
+    assertThat(
+            WatchedDisk.unreportedFailures(
+                others,
+                broken -> {
+                  Path home = broken.root().resolve("log");
+                  try (SegmentedStore store = SegmentedStore.open(home, SampleRecords.ID, SMALL)) {
+                    store.append(SampleRecords.founded(), List::of);
+                    store.sync();
+                  }
+                  try (SegmentedStore store = SegmentedStore.open(home, SampleRecords.ID, SMALL)) {
+                    store.setAside();
+                  }
+                }))
+        .isEmpty();
+  }
+
   @Test
   void aLogThatIsSetAsideStaysSo() throws IOException {
     try (LockedReplicaDirectory home = LockedReplicaDirectory.open(disk.root())) {
@@ -87,6 +125,12 @@ class SegmentSyncsTest {
 
       store.truncate(SampleRecords.footing(1));
     }
+  }
+
+  private static void fill(SegmentedStore store, long position) throws IOException {
+    store.append(
+        List.of(SampleRecords.accepted(position, 5000)),
+        () -> SampleRecords.checkpoint(SampleRecords.ballot(1), 1, 0));
   }
 
   private SegmentedStore open() throws IOException {
