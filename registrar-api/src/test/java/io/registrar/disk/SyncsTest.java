@@ -66,6 +66,39 @@ class SyncsTest {
     assertThat(disk.atRisk()).isEmpty();
   }
 
+  @ParameterizedTest
+  @MethodSource("ways")
+  void everyFailureIsReported(ThrowingConsumer<Path> way) throws Throwable {
+    assertThat(
+            WatchedDisk.unreportedFailures(directory, disk -> way.accept(disk.root().resolve("a"))))
+        .isEmpty();
+  }
+
+  @Test
+  void aReplacedFileIsNeverMissingAndKeepsNothingOfAnEarlierAttempt() throws IOException {
+    Files.writeString(directory.resolve("a"), "old");
+    Files.writeString(directory.resolve("next"), "left by a crash");
+    WatchedDisk disk = new WatchedDisk(directory);
+    Path file = disk.root().resolve("a");
+    SyncedFiles.replace(file, file.resolveSibling("next"), ByteBuffer.allocate(2));
+    assertThat(Files.size(file)).isEqualTo(2);
+    try (PendingFile pending = PendingFile.of(file)) {
+      pending.publish();
+    }
+    assertThat(disk.atRisk()).isEmpty();
+  }
+
+  @Test
+  void theNameThatALinkLeadsToIsSynced() throws IOException {
+    Path target = Files.createDirectory(directory.resolve("elsewhere")).resolve("a");
+    Files.createSymbolicLink(directory.resolve("link"), target);
+    WatchedDisk disk = new WatchedDisk(directory);
+    try (PendingFile pending = PendingFile.of(disk.root().resolve("link"))) {
+      pending.publish();
+    }
+    assertThat(disk.steps()).endsWith("rename to elsewhere/a", "sync elsewhere");
+  }
+
   @Test
   void withoutSyncsEachRiskIsSeen() throws IOException {
     WatchedDisk disk = new WatchedDisk(directory);
