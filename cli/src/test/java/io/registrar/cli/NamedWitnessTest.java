@@ -107,6 +107,7 @@ class NamedWitnessTest {
     assertThat(terminal.succeed("migrate", from, "--registry=leveldb", to))
         .containsSubsequence(
             "from 'blue' to 'registry'", "records were moved", "leveldb --registry_name=registry");
+    assertThat(directory.resolve("next").resolve(Witness.FILE_NAME)).exists();
     assertThatThrownBy(() -> lead(BLUE, plain())).hasMessageContaining("--registry_name=registry");
     assertThat(terminal.succeed("migrate", from, "--registry=leveldb", to, "--back"))
         .containsSubsequence(

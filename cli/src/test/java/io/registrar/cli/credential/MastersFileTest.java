@@ -79,6 +79,17 @@ class MastersFileTest {
   }
 
   @Test
+  void noChangeCountsAsMadeAfterAFailureOfTheDisk(@TempDir Path directory) throws Throwable {
+    assertThat(
+            WatchedDisk.unreportedFailures(
+                directory,
+                disk ->
+                    new MastersFile(disk.root().resolve("file"))
+                        .change(lines -> List.of("line"), () -> true)))
+        .isEmpty();
+  }
+
+  @Test
   void aChangeKeepsTheOwnerAndTheGroup() throws IOException {
     try (FileSystem disk =
         Jimfs.newFileSystem(Configuration.unix().toBuilder().setAttributeViews("posix").build())) {

@@ -2,6 +2,7 @@ package io.registrar.admin.internal.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.registrar.Principal;
 import io.registrar.Registrar;
@@ -73,10 +74,21 @@ class SyncsTest {
   }
 
   @Test
-  void anEntryIsAppendedAfterALineThatACrashHasTorn() throws Exception {
-    Path file = Files.writeString(directory.resolve("audit"), "{\"torn");
-    appendAnEntry(new WatchedDisk(directory));
-    assertThat(file).content(UTF_8).startsWith("{\"torn\n{").contains("to a value");
+  void anEntryFromTheLastMomentOfATermIsWritten() throws Exception {
+    WatchedDisk disk = new WatchedDisk(directory);
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    try (Registrar registrar = Registrar.recover(memory.open(), options)) {
+      commitAnEntry(registrar);
+      disk.inject(
+          step -> {
+            if (step.equals("sync audit") && !over.isDone()) {
+              assertDoesNotThrow(() -> commitAnEntry(registrar));
+              over.complete(null);
+            }
+          });
+      AuditFile.follow(registrar, disk.root().resolve("audit"), over).get();
+    }
+    assertThat(Files.readAllLines(directory.resolve("audit"))).hasSize(2);
   }
 
   @Test
@@ -115,16 +127,20 @@ class SyncsTest {
 
   private void appendAnEntry(WatchedDisk disk) throws Exception {
     try (Registrar registrar = Registrar.recover(memory.open(), options)) {
-      registrar.applyAndWait(
-          edit -> {
-            edit.put(NOTES, new Note("key" + registrar.registry().version()));
-            edit.audit("set", NOTES, "key", "to a value");
-            return "";
-          },
-          Principal.MASTER);
+      commitAnEntry(registrar);
       AuditFile.follow(
               registrar, disk.root().resolve("audit"), CompletableFuture.completedFuture(""))
           .get();
     }
+  }
+
+  private static void commitAnEntry(Registrar registrar) throws Exception {
+    registrar.applyAndWait(
+        edit -> {
+          edit.put(NOTES, new Note("key" + registrar.registry().version()));
+          edit.audit("set", NOTES, "key", "to a value");
+          return "";
+        },
+        Principal.MASTER);
   }
 }

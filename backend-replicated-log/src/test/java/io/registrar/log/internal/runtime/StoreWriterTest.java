@@ -1,0 +1,80 @@
+package io.registrar.log.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.storage.RecordStore;
+import io.registrar.log.internal.transport.NoPeers;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The last writes of a replica that is being closed. */
+class StoreWriterTest implements WatchedStore.Watch {
+  private static final MemberId SELF = new MemberId(1);
+  private static final List<DurableRecord> RECORDS =
+      List.of(new DurableRecord.ChosenThrough(Position.ZERO));
+
+  private RecordStore store;
+  private StoreWriter writer;
+  private int syncs;
+  private boolean broken;
+
+  @BeforeEach
+  void open(@TempDir Path root) throws IOException {
+    store = new WatchedStore(TestReplicas.store(root, SELF), this);
+    writer =
+        new StoreWriter(
+            TestReplicas.setup(SELF, List.of(SELF), store, new NoPeers()),
+            List::of,
+            new ReplicaMetrics());
+    writer.add(RECORDS, 1);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    store.close();
+  }
+
+  @Test
+  void finishingSyncsWhatWasQueuedBehindAJob() throws IOException {
+    Runnable job = writer.takeJob().orElseThrow();
+    writer.add(RECORDS, 2);
+    job.run();
+    writer.finish();
+    assertThat(syncs).isEqualTo(2);
+    assertThat(writer.synced()).isEqualTo(2);
+  }
+
+  @Test
+  void finishingReportsAFailedSync() {
+    broken = true;
+    assertThatIOException().isThrownBy(writer::finish);
+    assertThat(writer.synced()).isZero();
+  }
+
+  @Test
+  void closingTakesTheOutcomeOfTheLastJob() {
+    broken = true;
+    writer.takeJob().orElseThrow().run();
+    assertThatIOException().isThrownBy(writer::close);
+  }
+
+  @Override
+  public void appending(List<DurableRecord> records) {}
+
+  @Override
+  public void syncing() throws IOException {
+    if (broken) {
+      throw new IOException("the disk fails");
+    }
+    syncs++;
+  }
+}
