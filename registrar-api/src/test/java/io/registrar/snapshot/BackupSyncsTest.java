@@ -9,9 +9,14 @@ import io.registrar.RegistrarOptions;
 import io.registrar.fixture.disk.WatchedDisk;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
+import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
+import io.registrar.spi.Floor;
+import io.registrar.spi.Header;
+import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
+import io.registrar.spi.StorageSession;
 import java.io.BufferedOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,12 +75,19 @@ class BackupSyncsTest {
     }
   }
 
+  /** The number of records is still that of the header. */
   @Test
-  void aBrokenDownloadReplacesNoBackup() throws Exception {
+  void aRegistryWithAChangedValueReplacesNoBackup() throws Exception {
     Path backup = save(directory.resolve("backup"));
     byte[] whole = Files.readAllBytes(backup);
-    Path torn = Files.write(directory.resolve("torn"), Arrays.copyOf(whole, whole.length - 20));
-    assertThatThrownBy(() -> receive(torn, backup)).isInstanceOf(DamagedException.class);
+    try (Storage storage = memory.open();
+        StorageSession session = storage.acquire("editor", Floor.NONE, Duration.ofMinutes(1))) {
+      RecordKey key = session.snapshot().next().orElseThrow().key();
+      Header header = session.snapshot().header();
+      session.snapshot().close();
+      session.commit(Batch.of(header).put(key, new byte[1]).build(), Duration.ofMinutes(1));
+    }
+    assertThatThrownBy(() -> save(backup)).isInstanceOf(DamagedException.class);
     assertThat(backup).hasBinaryContent(whole);
   }
 
