@@ -50,6 +50,18 @@ class SyncsTest {
         .containsSubsequence("sync " + files, "write " + files + "/ACKNOWLEDGED");
   }
 
+  /** Readers see these writes from now on, so their loss must count as damage. */
+  @Test
+  void aMarkThatLagsAfterAPowerLossCatchesUpAtTheOpening() throws Exception {
+    TestStores.smallStore(directory);
+    Path files = TestStores.files(directory);
+    long acknowledged = StoreCheck.run(files).lastSequence();
+    assertThat(AcknowledgedMark.read(files)).hasValue(acknowledged);
+    AcknowledgedMark.create(files, 1).close();
+    TestStores.open(directory).close();
+    assertThat(AcknowledgedMark.read(files)).hasValue(acknowledged);
+  }
+
   @Test
   void theMarkIsSyncedWhenTheStoreIsClosed() throws Exception {
     PageCache.assumeVisible(directory);
