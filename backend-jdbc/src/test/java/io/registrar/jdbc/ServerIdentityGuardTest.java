@@ -3,17 +3,23 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.internal.ReplaceableServer;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.Successions;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.UnfitServerException.Reason;
 import io.registrar.spi.Header;
 import io.registrar.spi.Limits;
 import io.registrar.spi.OptionSpelling;
+import java.sql.Connection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which server the registry may be on, by system identifier and timeline; 0 is "not said". */
 class ServerIdentityGuardTest {
@@ -100,6 +106,101 @@ class ServerIdentityGuardTest {
     assertThat(guard.prefers(server(8, 9), server(7, 2))).isFalse();
   }
 
+  @Test
+  void aCopyOnAnotherSystemIsRefusedUnlessThatOneWasAccepted() {
+    for (Optional<Long> accepted : List.of(Optional.<Long>empty(), Optional.of(9L))) {
+      var starting =
+          new ServerIdentityGuard("registry", accepted, OptionSpelling.FLAGS, Optional.empty());
+      assertThatThrownBy(() -> starting.expect(head(7, 2), server(8, 2)))
+          .hasMessageContaining("was last written on the system 7");
+    }
+    assertThatThrownBy(() -> following().expect(head(7, 2), server(8, 2)))
+        .isInstanceOfSatisfying(
+            UnfitServerException.class, e -> assertThat(e.reason()).isEqualTo(Reason.UNACCEPTED));
+  }
+
+  @Test
+  void aHeadThatNamesNoServerIsBoundToTheOneThatItWasFoundOn() throws Exception {
+    guard.expect(head(0, 0), server(7, 3));
+    assertRefused(guard, server(8, 3), Reason.OTHER_SYSTEM);
+    assertRefused(guard, server(7, 2), Reason.REPLACED);
+  }
+
+  @Test
+  void onlyAClaimedPrimaryOfTheSameSystemReplacesTheKnownOne() throws Exception {
+    guard.expect(head(7, 2), server(7, 2));
+    for (ServerState other : List.of(server(8, 3), standby(7, 3), unclaimed(7, 3), server(7, 1))) {
+      guard.notice(other);
+      assertThat(guard.toRemember()).as("%s", other).containsEntry("timeline", 2L);
+    }
+    assertThat(guard.isKnown(server(7, 1))).isFalse();
+    assertRefused(guard, standby(7, 2), Reason.NOT_PRIMARY);
+  }
+
+  @Test
+  void onOneTimelineTheClaimedPrimaryIsPreferred() {
+    assertThat(guard.prefers(server(7, 2), unclaimed(7, 2))).isTrue();
+    assertThat(guard.prefers(unclaimed(7, 2), server(7, 2))).isFalse();
+    assertThat(guard.prefers(unclaimed(7, 2), unclaimed(7, 2))).isFalse();
+    assertThat(guard.prefers(server(7, 1), server(7, 2))).isFalse();
+    assertThat(guard.prefers(server(7, 1), server(ServerState.NO_TABLES, 0))).isTrue();
+  }
+
+  /** A copy of the successor has the same record of the acceptance. */
+  @Test
+  void onlyTheAcceptedPrimaryIsFollowedAndThenForGood() throws Exception {
+    ServerIdentityGuard master = following();
+    master.expect(head(7, 5), server(7, 5));
+    for (ServerState other : List.of(server(9, 2), standby(8, 2))) {
+      master.followAcceptance(other, null);
+      assertThat(master.isReplaced(server(7, 5))).as("after %s", other).isFalse();
+      assertRefused(master, server(other.systemId(), 5), Reason.REPLACED);
+    }
+
+    master.followAcceptance(server(8, 2), null);
+
+    assertThat(master.isReplaced(server(7, 5))).isTrue();
+    assertRefused(master, server(8, 1), Reason.REPLACED);
+    master.require(server(8, 2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 8", "false, 7"})
+  void onlyAMasterThatReopensKeepsItsSystem(boolean running, long system) throws Exception {
+    Map<String, Long> seen = new HashMap<>(Map.of("system_id", 8L, "timeline", 2L));
+    if (running) {
+      seen.put(ReplaceableServer.STILL_RUNNING, 1L);
+    }
+    ServerIdentityGuard master = following();
+    master.expect(head(7, 5), server(7, 5));
+    master.recall(seen);
+    assertThat(master.toRemember())
+        .isEqualTo(Map.of("system_id", system, "timeline", running ? 2L : 5L));
+  }
+
+  /** In its database, the system 8 was accepted on timeline 2 as the successor of 7. */
+  private static ServerIdentityGuard following() {
+    Successions accepted =
+        new Successions() {
+          @Override
+          public List<Successor> of(long old, Connection connection) {
+            return old == 7 ? List.of(new Successor(8, 2)) : List.of();
+          }
+
+          @Override
+          public Optional<Long> lastWrittenOn(Connection connection) {
+            return Optional.of(8L);
+          }
+
+          @Override
+          public boolean record(long old, Successor next, Connection connection) {
+            throw new UnsupportedOperationException();
+          }
+        };
+    return new ServerIdentityGuard(
+        "registry", Optional.empty(), OptionSpelling.FLAGS, Optional.of(accepted));
+  }
+
   private static void assertRefused(ServerIdentityGuard guard, ServerState server, Reason reason) {
     assertThatThrownBy(() -> guard.require(server))
         .isInstanceOfSatisfying(
@@ -111,14 +212,21 @@ class ServerIdentityGuardTest {
   }
 
   private static ServerState server(long systemId, int timeline) {
+    return server(systemId, timeline, Optional.empty(), false);
+  }
+
+  private static ServerState standby(long systemId, int timeline) {
+    var objection = new UnfitServerException(Reason.NOT_PRIMARY, "it is a standby");
+    return server(systemId, timeline, Optional.of(objection), false);
+  }
+
+  private static ServerState unclaimed(long systemId, int timeline) {
+    return server(systemId, timeline, Optional.empty(), true);
+  }
+
+  private static ServerState server(
+      long systemId, int timeline, Optional<UnfitServerException> objection, boolean unclaimed) {
     return new ServerState(
-        systemId,
-        timeline,
-        "public",
-        "registrar",
-        Limits.LEAST,
-        Optional.empty(),
-        false,
-        List.of());
+        systemId, timeline, "public", "registrar", Limits.LEAST, objection, unclaimed, List.of());
   }
 }

@@ -3,6 +3,7 @@ package io.registrar.example.master;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -46,6 +47,13 @@ final class WatchClient implements AutoCloseable {
         return events;
       }
     }
+  }
+
+  /** The age of the master's copy, as the next heartbeat tells it. */
+  long ageMillis() throws IOException {
+    String data =
+        lines.lines().filter(line -> line.contains("ageMillis")).findFirst().orElseThrow();
+    return new ObjectMapper().readTree(data.substring(6)).get("ageMillis").asLong();
   }
 
   String position() {

@@ -144,8 +144,9 @@ class WatchEndpointTest {
       assertThat(keep(new WatchClient(current, ahead)).update().get(0)).contains("'wentBack':true");
     }
     storage.cutOff(true);
-    assertThat(keep(new WatchClient(standby, ahead)).update().get(0))
-        .contains("this master is behind", "'wentBack':false");
+    WatchClient cutOff = keep(new WatchClient(standby, ahead));
+    assertThat(cutOff.update().get(0)).contains("this master is behind", "'wentBack':false");
+    assertThat(cutOff.ageMillis()).as("it has waited five seconds").isGreaterThan(4_000);
   }
 
   @Test
