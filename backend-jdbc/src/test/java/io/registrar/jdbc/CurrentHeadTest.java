@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import static io.registrar.jdbc.LeaseSite.SOON;
+import static io.registrar.jdbc.TestDatabase.TIMEOUT;
 import static io.registrar.jdbc.TestDatabase.lead;
 import static io.registrar.jdbc.TestDatabase.put;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.jdbc.internal.Dialect;
+import io.registrar.spi.ChangeEvent;
+import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
@@ -51,6 +54,7 @@ class CurrentHeadTest {
     "readHead, version, -1",
     "readHead, epoch, -1",
     "read, version, -1",
+    "feed, version, -1",
     "confirm, epoch, -1",
     "confirm, version, 1",
     "confirm, fence, 1",
@@ -69,6 +73,28 @@ class CurrentHeadTest {
   void anEpochCountsAsSeenBeforeItsFirstCommit() throws Exception {
     lead(storage);
     aChangedHeadIsRefusedEvenAfterItIsPutRight("readHead", "epoch", -1);
+  }
+
+  /** A quiet feed would leave its standby with a copy of what the database has lost. */
+  @ParameterizedTest
+  @CsvSource({
+    "version = version - 1, version = version + 1",
+    "epoch = epoch - 1,     epoch = epoch + 1",
+    "header = 'other',      header = 'a'"
+  })
+  void aFeedEndsAtAHeadThatDoesNotContinueItsOwn(String change, String undo) throws Exception {
+    long version = storage.readHead(SOON).version();
+    try (JdbcStorage standby = (JdbcStorage) database.open();
+        ChangeFeed feed = standby.mergedChanges(version)) {
+      session.commit(put("a", "2"), SOON);
+      assertThat(feed.next(TIMEOUT)).isInstanceOf(ChangeEvent.Committed.class);
+      database.sql("update registrar_head set " + change);
+      try {
+        assertThat(feed.next(TIMEOUT)).isInstanceOf(ChangeEvent.StartFromSnapshot.class);
+      } finally {
+        database.sql("update registrar_head set " + undo);
+      }
+    }
   }
 
   @Test
@@ -107,6 +133,11 @@ class CurrentHeadTest {
     switch (name) {
       case "readHead" -> storage.readHead(timeout);
       case "read" -> storage.read(timeout).close();
+      case "feed" -> {
+        try (ChangeFeed feed = storage.mergedChanges(0)) {
+          feed.next(TIMEOUT);
+        }
+      }
       case "confirm" -> session.confirm(timeout);
       case "commit" -> session.commit(put("a", "2"), timeout);
       default -> throw new IllegalArgumentException(name);

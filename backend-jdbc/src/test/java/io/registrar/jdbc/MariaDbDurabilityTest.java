@@ -92,6 +92,9 @@ class MariaDbDurabilityTest {
           .isInstanceOf(UnavailableException.class);
       assertThatThrownBy(() -> feed.next(BRIEFLY)).isInstanceOf(UnavailableException.class);
       Future<Map<String, String>> patient = aside(() -> records(standby));
+      server.await(
+          database,
+          "select 1 from information_schema.processlist where state = 'User lock' limit 1");
       Files.delete(stall());
       assertThat(commit.get(1, TimeUnit.MINUTES)).isEqualTo(1);
       assertThat(patient.get(1, TimeUnit.MINUTES)).isEqualTo(Map.of("a", "1"));

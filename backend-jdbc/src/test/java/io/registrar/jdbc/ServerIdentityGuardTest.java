@@ -107,7 +107,7 @@ class ServerIdentityGuardTest {
   }
 
   @Test
-  void aCopyOnAnotherSystemIsRefusedUnlessThatOneWasAccepted() {
+  void aCopyOnAnotherSystemIsRefusedUnlessThatOneWasAccepted() throws Exception {
     for (Optional<Long> accepted : List.of(Optional.<Long>empty(), Optional.of(9L))) {
       var starting =
           new ServerIdentityGuard("registry", accepted, OptionSpelling.FLAGS, Optional.empty());
@@ -117,6 +117,12 @@ class ServerIdentityGuardTest {
     assertThatThrownBy(() -> following().expect(head(7, 2), server(8, 2)))
         .isInstanceOfSatisfying(
             UnfitServerException.class, e -> assertThat(e.reason()).isEqualTo(Reason.UNACCEPTED));
+
+    var accepting =
+        new ServerIdentityGuard(
+            "registry", Optional.of(8L), OptionSpelling.FLAGS, Optional.empty());
+    accepting.expect(head(7, 2), server(8, 2));
+    assertRefused(accepting, server(7, 2), Reason.OTHER_SYSTEM);
   }
 
   @Test

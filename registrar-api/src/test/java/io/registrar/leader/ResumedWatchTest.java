@@ -186,6 +186,16 @@ class ResumedWatchTest {
   }
 
   @Test
+  void aStandbyThatHasReachedAPositionMeanwhileDoesNotCallItLost() throws Exception {
+    var earlier = ElectorView.of(standby).copy().last().orElseThrow();
+    put(SHARD, "new");
+    var reached = WatchPosition.parse(positionAt(leader));
+    standby.current(LONG);
+    long longAgo = System.nanoTime() - Duration.ofHours(1).toNanos();
+    assertThat(Resumption.of(standby, reached, earlier, longAgo).wentBack()).isFalse();
+  }
+
+  @Test
   void aTextThatIsNoPositionIsRefused() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> leader.watchAfter(SHARD, "17", events::add))

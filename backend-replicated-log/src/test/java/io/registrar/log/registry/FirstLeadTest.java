@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -74,6 +75,22 @@ class FirstLeadTest {
     assertThatThrownBy(() -> second.election().campaign(new Candidate("m", ""), BRIEFLY))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining(at(1) + " holds another log");
+  }
+
+  /** A moved log overrules only an older one of several voters, which cannot be its copy. */
+  @Test
+  void movedToTwoNeitherLeads() throws Exception {
+    Header moved = Header.of("{\"origin\":{\"role\":\"MOVED\",\"epoch\":1}}".getBytes(UTF_8));
+    for (int id = 1; id <= 2; id++) {
+      try (LogStorage storage = alone(id);
+          StorageSession session = storage.acquire("move", AHEAD, CALL)) {
+        session.snapshot().close();
+        session.commit(Batch.of(moved).put(new RecordKey("thing", "a"), new byte[1]).build(), CALL);
+        assertThat(storage.stateMachine().supersedesOtherLogs()).isTrue();
+      }
+    }
+    listed(2);
+    assertWaits(listed(1), at(2) + " holds another log");
   }
 
   @Test

@@ -20,6 +20,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import java.lang.reflect.Proxy;
@@ -129,6 +130,17 @@ class ReadBarrierTest {
     answers.add(Code.WITHDRAWN);
     assertThatThrownBy(() -> firstLead.isPending(Deadline.after(CALL)))
         .isInstanceOf(UnavailableException.class);
+  }
+
+  /** A deposed leader's own copy may not show its successor yet, and its reads still succeed. */
+  @Test
+  void theLogConfirmsOnlyItsLatestEpoch() throws Exception {
+    try (StorageSession deposed = EnsembleTest.lead(real);
+        StorageSession next = EnsembleTest.lead(real)) {
+      assertThat(real.log().confirm(deposed.epoch()).await(CALL.toNanos()).code())
+          .isEqualTo(Code.FENCED);
+      assertThat(real.log().confirm(next.epoch()).await(CALL.toNanos()).isDone()).isTrue();
+    }
   }
 
   private LogStorage storage() throws StorageException {
