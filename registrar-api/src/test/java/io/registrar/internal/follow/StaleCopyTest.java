@@ -167,9 +167,9 @@ class StaleCopyTest {
       copy.get();
     }
 
-    long least = System.nanoTime() - askedAt;
-    Duration age = copy.last().orElseThrow().age();
-    assertThat(age.toNanos()).isBetween(least, System.nanoTime() - before);
+    long currentAt = copy.last().orElseThrow().currentAt();
+    assertThat(currentAt - before).as("it was confirmed").isNotNegative();
+    assertThat(askedAt - currentAt).as("as of a time before the request").isNotNegative();
   }
 
   @ParameterizedTest
