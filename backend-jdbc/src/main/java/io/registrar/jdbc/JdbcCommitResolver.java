@@ -54,7 +54,7 @@ final class JdbcCommitResolver {
    * @return the head: at the commit's version if it took effect, else at the previous version
    * @throws CommitUnknownException if the outcome could not be determined
    * @throws FencedException if the commit had no effect, and the epoch is over
-   * @throws DamagedException if the head is neither as before nor as after the commit
+   * @throws DamagedException if the head is gone, or was set back to before the commit
    */
   Resolution resolve(Deadline deadline) throws StorageException {
     boolean interrupted = false;
@@ -116,7 +116,7 @@ final class JdbcCommitResolver {
     }
     long version = moved.get().version();
     if (version != next && version != known.version()) {
-      throw neither(moved.get());
+      throw unexpected(version, moved.get());
     }
     return new Resolution(moved.get(), Optional.of(writer));
   }
@@ -153,9 +153,18 @@ final class JdbcCommitResolver {
           lost);
     }
     if (end.get() != next) {
-      throw neither(head);
+      throw unexpected(end.get(), head);
     }
     return new Resolution(head, Optional.empty());
+  }
+
+  /** Damage says "no effect" (rule 5.1), but a later version may well contain the commit. */
+  private StorageException unexpected(long version, HeadRow head) {
+    DamagedException damage = neither(head);
+    return version < known.version()
+        ? damage
+        : new CommitUnknownException(
+            "the answer to a commit was lost, and " + damage.getMessage(), damage);
   }
 
   private DamagedException neither(HeadRow head) {

@@ -10,9 +10,9 @@ import io.registrar.jdbc.LeaseSite.Engine;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.spi.CommitUnknownException;
-import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
+import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.support.Deadline;
@@ -88,13 +88,16 @@ class CommitInDoubtTest {
       delimiter = '|',
       textBlock =
           """
-      update registrar_head set epoch = epoch + 1     | CommitUnknownException
-      update registrar_head set version = version + 2 | DamagedException
-      delete from registrar_epoch; update registrar_head set epoch = 0 | DamagedException
+      REQUEST | update registrar_head set epoch = epoch + 1     | CommitUnknownException
+      REQUEST | update registrar_head set version = version + 2 | CommitUnknownException
+      ANSWER  | update registrar_head set version = version + 1 | CommitUnknownException
+      REQUEST | update registrar_head set version = version - 1 | DamagedException
+      REQUEST | delete from registrar_epoch; update registrar_head set epoch = 0 | DamagedException
       """)
-  void aHeadThatSomethingElseWroteDecidesNothing(String edit, String told) throws Exception {
+  void aHeadThatSomethingElseWroteDecidesNothing(Lost lost, String edit, String told)
+      throws Exception {
     open(Engine.POSTGRESQL);
-    assertThat(failureOf(Lost.REQUEST, () -> site.sql(edit)))
+    assertThat(failureOf(lost, () -> site.sql(edit)))
         .extracting(it -> it.getClass().getSimpleName())
         .isEqualTo(told);
   }
@@ -107,15 +110,21 @@ class CommitInDoubtTest {
         .isInstanceOf(FencedException.class);
   }
 
-  @Test
-  void aSuccessorThatBeganAtAnotherVersionIsDamage() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"ANSWER, +1, CommitUnknownException", "REQUEST, -1, DamagedException"})
+  void aSuccessorThatBeganAtAnotherVersionDecidesNothing(Lost lost, String shift, String told)
+      throws Exception {
     open(Engine.POSTGRESQL);
     Callable<?> takeover =
         () -> {
-          site.sql("update registrar_head set version = version + 2");
-          return lead(storage);
+          site.sql("update registrar_head set version = version " + shift);
+          try (Storage other = site.open("600secs")) {
+            return lead(other);
+          }
         };
-    assertThat(failureOf(Lost.REQUEST, takeover)).isInstanceOf(DamagedException.class);
+    assertThat(failureOf(lost, takeover))
+        .extracting(it -> it.getClass().getSimpleName())
+        .isEqualTo(told);
   }
 
   @ParameterizedTest
@@ -190,6 +199,7 @@ class CommitInDoubtTest {
 
   private Throwable failureOf(Lost lost, Callable<?> meanwhile) throws StorageException {
     StorageSession session = lead(storage);
+    session.commit(put("earlier", "1"), SOON); // so that the head can be set back
     hooks.insteadOfNextCommit(
         (real, batch, known, next) -> {
           if (lost == Lost.ANSWER) {
