@@ -1,6 +1,7 @@
 package io.registrar.admin.internal.route;
 
 import io.javalin.http.Context;
+import io.registrar.OutcomeUnknownException;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
@@ -88,6 +89,9 @@ final class MigrateResource implements Resource {
         } else {
           moveAndExit(registrar, target, here.options().storeTimeout(), lines);
         }
+      } catch (OutcomeUnknownException e) {
+        lines.failed(
+            "the registry may have moved; run the move again to finish it: " + e.getMessage());
       } catch (StorageException | RegistrarException | IllegalArgumentException e) {
         lines.failed("the registry was not moved: " + e.getMessage());
       } catch (InterruptedException e) {
