@@ -1,11 +1,14 @@
 package io.registrar.zookeeper;
 
 import static io.registrar.zookeeper.Registries.TIMEOUT;
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.fixture.zookeeper.EmbeddedServer;
+import io.registrar.spi.Batch;
+import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
@@ -22,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.OpResult.ErrorResult;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -161,6 +166,62 @@ class CommitInDoubtTest {
     send(delayed);
     assertThat(Registries.read(direct)).isEqualTo(Map.of("a", "before"));
     assertThat(commit()).isEqualTo(before + 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NOAUTH, Incompatible",
+    "AUTHFAILED, Incompatible",
+    "INVALIDACL, Incompatible",
+    "UNIMPLEMENTED, Incompatible",
+    "EPHEMERALONLOCALSESSION, Incompatible",
+    "SESSIONCLOSEDREQUIRESASLAUTH, Incompatible",
+    "NONODE, Damaged",
+    "NODEEXISTS, Damaged",
+    "NOTEMPTY, Damaged",
+    "BADVERSION, Damaged",
+    "BADARGUMENTS, Unavailable",
+    "QUOTAEXCEEDED, Unavailable"
+  })
+  void aRefusedCommitLeavesNothingBehind(Code error, String told) throws Exception {
+    refuseNext(error);
+    // A new record, which the session must not take for existing afterwards.
+    String id = error.name();
+    assertThatThrownBy(() -> Registries.commit(session, id, "refused"))
+        .extracting(it -> it.getClass().getSimpleName())
+        .isEqualTo(told + "Exception");
+    if (told.equals("Unavailable")) {
+      assertThat(Registries.commit(session, id, "taken")).isEqualTo(before + 1);
+      session.commit(Batch.of(Header.EMPTY).delete(Registries.key(id)).build(), TIMEOUT);
+    } else {
+      assertThatThrownBy(this::commit).isInstanceOf(ClosedException.class);
+    }
+  }
+
+  /** These would be failures without effect, if they were answers to the commit itself. */
+  @ParameterizedTest
+  @EnumSource(names = {"NOAUTH", "NONODE", "QUOTAEXCEEDED"})
+  void aRefusedBarrierDecidesNothing(Code error) {
+    lose(Lost.ANSWER, request -> refuseNext(error));
+    assertThatThrownBy(this::commit).isInstanceOf(CommitUnknownException.class);
+    assertThatThrownBy(this::commit).isInstanceOf(ClosedException.class);
+  }
+
+  /** As a server answers when the last operation of a write fails. */
+  private static void refuseNext(Code error) {
+    client.detour =
+        (request, answer, real) -> {
+          if (DetouredStorage.isRead(request)
+              || request.get(request.size() - 1) instanceof Op.Check) {
+            real.accept(request, answer);
+            return;
+          }
+          client.detour = Detour.NONE;
+          List<OpResult> results =
+              new ArrayList<>(nCopies(request.size() - 1, new ErrorResult(Code.OK.intValue())));
+          results.add(new ErrorResult(error.intValue()));
+          answer.processResult(error.intValue(), null, null, results);
+        };
   }
 
   private long commit() throws StorageException {
