@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,7 +50,8 @@ class NoEffectTest {
     THROWS,
     RETURNS_NULL,
     WRITES_A_LARGE_VALUE,
-    NOTES_A_MALFORMED_TEXT
+    NOTES_A_MALFORMED_TEXT,
+    NOTES_NULL
   }
 
   /** What the storage does with the commit, and what callers hear; null for their own outcome. */
@@ -126,6 +128,26 @@ class NoEffectTest {
     }
   }
 
+  @Test
+  void anErrorBeforeTheCommitIsSentLeavesNoDoubt() throws Exception {
+    try (Registrar registrar = Registrar.recover(storage, OPTIONS)) {
+      ScriptedStorage.Gate before = storage.thenWait();
+      submit(registrar, "earlier", Ending.RETURNS);
+      before.reached.await();
+      var beside = submit(registrar, "beside", Ending.RETURNS);
+      registrar.apply(
+          edit -> {
+            throw new StackOverflowError();
+          });
+      before.open.countDown();
+
+      assertThat(endOf(beside)).isInstanceOf(RegistrarEndedException.class);
+    }
+    try (Registrar successor = Registrar.recover(storage.inner, OPTIONS)) {
+      assertTraces(successor.registry(), List.of("earlier"));
+    }
+  }
+
   private List<CompletableFuture<Outcome<Integer>>> submitAsOneBatch(
       Registrar registrar, Commit commit, int readers) throws InterruptedException {
     ScriptedStorage.Gate before = storage.thenWait();
@@ -164,6 +186,9 @@ class NoEffectTest {
           int padding = ending == Ending.WRITES_A_LARGE_VALUE ? Limits.LEAST.maxValueBytes() : 0;
           edit.put(TRACES, new Trace(id, "x".repeat(padding)));
           edit.audit("traced", TRACES, id, ending == Ending.NOTES_A_MALFORMED_TEXT ? "\ud800" : "");
+          if (ending == Ending.NOTES_NULL) {
+            edit.audit("traced", TRACES, id, null);
+          }
           return switch (ending) {
             case REFUSES -> throw new Refusal(Refusal.Cause.CONFLICT, "no");
             case THROWS -> throw new IllegalStateException("a bug of the operation");
@@ -185,5 +210,8 @@ class NoEffectTest {
         .filteredOn(entry -> entry.action().equals("traced"))
         .flatExtracting(AuditEntry::subjects)
         .containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(AuditEntry.history(registry))
+        .as("no number is used up")
+        .allMatch(entry -> entry.sequence() <= registry.count(AuditEntry.TYPE));
   }
 }
