@@ -47,14 +47,23 @@ class AppendInDoubtTest {
         });
   }
 
+  @Test
+  void anAppendThatTheReplicaHasNotSeenLeavesNoDoubtAndItsWriterGoesOn() throws Exception {
+    try (LogNode node = LogNode.open(LogOptions.alone(root.resolve("log")), listener())) {
+      LogWriter writer = writerOf(node);
+      long before = writer.append(new byte[1], CALL);
+      node.loop().queryBetweenSteps(resumed::join, 0); // holds up all later requests
+      Throwable told = catchThrowable(() -> writer.append(new byte[1], Duration.ZERO));
+      resumed.complete(null);
+
+      assertThat(told).isInstanceOf(LogUnavailableException.class);
+      assertThat(writer.append(new byte[1], CALL)).isEqualTo(before + 1);
+    }
+  }
+
   private void assertUnknown(Runnable fault) throws Exception {
     try (LogNode node = LogNode.open(LogOptions.alone(root.resolve("log")), listener())) {
-      node.loop().await(ReplicaStatus::votes, CALL.toNanos());
-      Delivery begun =
-          node.loop()
-              .ask(id -> new Input.Acquire(id, Bytes.EMPTY, 0))
-              .awaitOrCancel(CALL.toNanos());
-      LogWriter writer = new LogWriter(node.loop(), monitor, ((Delivery.Acquired) begun).epoch());
+      LogWriter writer = writerOf(node);
       whenChosen = fault;
       Throwable told = catchThrowable(() -> writer.append(new byte[1], CALL));
       whenChosen = () -> {};
@@ -67,6 +76,13 @@ class AppendInDoubtTest {
           .cause()
           .isSameAs(told);
     }
+  }
+
+  private LogWriter writerOf(LogNode node) throws Exception {
+    node.loop().await(ReplicaStatus::votes, CALL.toNanos());
+    Delivery begun =
+        node.loop().ask(id -> new Input.Acquire(id, Bytes.EMPTY, 0)).awaitOrCancel(CALL.toNanos());
+    return new LogWriter(node.loop(), monitor, ((Delivery.Acquired) begun).epoch());
   }
 
   private ReplicaListener listener() {

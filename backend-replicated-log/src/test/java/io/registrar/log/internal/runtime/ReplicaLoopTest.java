@@ -8,7 +8,9 @@ import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.transport.NoPeers;
+import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.FileDamage;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,6 +74,26 @@ class ReplicaLoopTest {
       loop.start();
       TestReplicas.acquire(loop);
       assertThat(reached).isFalse();
+    }
+  }
+
+  @Test
+  void aRequestThatTheReplicaHasNotProposedYetIsGivenBack() throws Exception {
+    try (ReplicaLoop loop = restore(TestReplicas.store(root, SELF))) {
+      loop.start();
+      loop.await(ReplicaStatus::votes, TestReplicas.CALL);
+      // Cancelled during its own step, so before the sync that its ballot needs.
+      CompletableFuture<PendingRequest> asked = new CompletableFuture<>();
+      asked.complete(
+          loop.ask(
+              request -> {
+                asked.join().cancel();
+                return new Input.Acquire(request, Bytes.EMPTY, 0);
+              }));
+      Delivery end = asked.get().await(TestReplicas.CALL);
+      assertThat(((Delivery.Settled) end).result())
+          .isEqualTo(new RequestResult.Refused(RequestResult.Reason.WITHDRAWN));
+      assertThat(TestReplicas.acquire(loop)).isOne();
     }
   }
 
