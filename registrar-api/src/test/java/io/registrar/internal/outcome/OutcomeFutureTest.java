@@ -45,6 +45,15 @@ class OutcomeFutureTest {
         .hasRootCauseMessage("no");
   }
 
+  /** A registrar that ends fails all that it still holds, as having had no effect. */
+  @Test
+  void aLaterFailureDoesNotReplaceOneThatAwaitsDelivery() {
+    assertThat(future.settleExceptionally(new IllegalStateException("unknown"))).isTrue();
+    assertThat(future.settleExceptionally(new IllegalStateException("no effect"))).isFalse();
+    future.deliver();
+    assertThatThrownBy(future::get).hasRootCauseMessage("unknown");
+  }
+
   @Test
   void waitersWakeOnCompleteWithoutSettle() throws Exception {
     Thread teller = new Thread(() -> future.complete("late"));
