@@ -22,6 +22,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The candidate's half of rule 8.1, which is the same for all dialects. */
 class LeaseHolderTest {
@@ -106,12 +108,17 @@ class LeaseHolderTest {
     assertThat(bid.collect()).isEmpty();
   }
 
-  @Test
-  void aFailedBidGivesNoRightToAnothersLease() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFailedBidGivesNoRightToALeaseInUse(boolean byItsOwnCandidate) throws Exception {
     hooks.beforeNext(Sql.WIN_LEASE, () -> site.sql("alter table registrar_lease rename to away"));
     assertThatThrownBy(() -> own.election().campaign(A, SOON)).isInstanceOf(StorageException.class);
     site.sql("alter table away rename to registrar_lease");
-    other.election().campaign(B, SOON).orElseThrow();
+    if (byItsOwnCandidate) {
+      own.election().campaign(A, SOON).orElseThrow();
+    } else {
+      other.election().campaign(B, SOON).orElseThrow();
+    }
 
     mustWait();
   }

@@ -15,6 +15,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lease that runs out is won again on a busy machine, and given up on a quiet one. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -91,6 +93,28 @@ class ElectionLeaseTest {
 
     assertThat(own.join().lost()).succeedsWithin(LONG);
     assertThat(election.campaign(new Candidate("m2", ""), LONG)).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void neitherAReleasedLeaseNorThatOfASuspendedProcessIsSoughtAgain(boolean released)
+      throws Exception {
+    var sought = new CompletableFuture<Boolean>();
+    ElectionLease.Campaign campaign =
+        within -> {
+          sought.complete(true);
+          return Optional.empty();
+        };
+    Leadership won = election().campaign(SELF, MOST).orElseThrow();
+    var lease = new ElectionLease(won, campaign, MOST, after(released ? 90 : 20_000));
+    if (released) {
+      lease.resign();
+    } else {
+      memory.letLeaseRunOut();
+    }
+    lease.startMonitoring();
+    assertThat(lease.lost()).succeedsWithin(LONG);
+    assertThat(sought).isNotDone();
   }
 
   @Test

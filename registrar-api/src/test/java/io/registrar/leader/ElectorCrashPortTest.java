@@ -43,6 +43,7 @@ class ElectorCrashPortTest {
   @TempDir private Path work;
   private final SharedMemory memory = new SharedMemory();
   private final List<Leadership> identified = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Object> renewed = new CompletableFuture<>();
 
   @Test
   void thePortTellsTheLatestLeadership() throws Exception {
@@ -51,6 +52,14 @@ class ElectorCrashPortTest {
       assertThat(greeting(port)).endsWith(" 1");
       memory.letLeaseRunOut();
       await().atMost(LONG).untilAsserted(() -> assertThat(greeting(port)).endsWith(" 2"));
+    }
+  }
+
+  @Test
+  void aLeaderWhoseWatcherHangsUpProvesThatItLives() throws Exception {
+    try (LeaderElector elector = on(this::identifying).start()) {
+      greeting(port(elector));
+      assertThat(renewed).succeedsWithin(LONG).isSameAs(identified.get(0));
     }
   }
 
@@ -151,6 +160,7 @@ class ElectorCrashPortTest {
                     identified.add((Leadership) arguments[0]);
                     yield Optional.of(Integer.toString(identified.size()));
                   }
+                  case "renew" -> renewed.complete(arguments[0]);
                   default -> method.invoke(inner, arguments);
                 };
               } catch (InvocationTargetException e) {

@@ -78,6 +78,16 @@ class TermWorkTest {
   }
 
   @Test
+  void aListenerThatIsListedTwiceLeadsOnce() throws Exception {
+    var twice = new RecordingMaster();
+    Future<TermEnd> end = bare.serve(LeaderListener.all(twice, LeaderListener.all(twice)));
+    twice.awaitLead();
+    bare.term.end(TermEnd.HANDED_OVER);
+    end.get();
+    assertThat(twice.told).containsExactly("start", "stop");
+  }
+
+  @Test
   void aTermThatIsOverStartsNoListener() throws Exception {
     bare.term.end(TermEnd.LEASE_LOST);
     bare.serve(registrar -> started.complete(true)).get();

@@ -74,8 +74,28 @@ class TermEndingTest {
           trials.start(way + " " + slow, () -> end(way, slow));
         }
       }
+      trials.start("a long store timeout", this::closeBehindALongOperation);
       trials.requireAllPass();
     }
+  }
+
+  /** The operation outlasts the usual limit of a shutdown, which is 20 seconds. */
+  private void closeBehindALongOperation() throws Exception {
+    CompletableFuture<?> answer;
+    try (LeaderElector leader =
+        LeaderElector.on("memory", work.resolve("long"), new SharedMemory()::open)
+            .options(it -> it.storeTimeout(Duration.ofMinutes(2)))
+            .start()) {
+      answer =
+          leader
+              .awaitLead(LifeCycle.LONG)
+              .apply(
+                  edit -> {
+                    Uninterruptibly.sleep(ofSeconds(22));
+                    return true;
+                  });
+    }
+    assertThat(answer).isCompleted();
   }
 
   private void end(Way way, Step slow) throws Exception {
@@ -105,7 +125,13 @@ class TermEndingTest {
               case CLOSE -> leader::close;
               case FAILED_WORK -> first.fails::countDown;
             };
-        var returned = CompletableFuture.runAsync(ask, task -> new Thread(task).start());
+        var returned =
+            CompletableFuture.supplyAsync(
+                () -> {
+                  ask.run();
+                  return first.stopped;
+                },
+                task -> new Thread(task).start());
         renewUntil(both, () -> leader.registrar().filter(it -> it == term).isEmpty());
         if (holds && way != Way.FAILED_WORK) {
           assertThat(Duration.ofNanos(System.nanoTime() - asked)).isGreaterThan(ofSeconds(14));
@@ -114,6 +140,9 @@ class TermEndingTest {
         renew(standby.awaitLead(LifeCycle.LONG));
 
         assertThat(firstHadStopped).as("the first listener had stopped").isCompletedWithValue(true);
+        if (way == Way.STAND_DOWN || way == Way.CLOSE) {
+          assertThat(returned).as("the shutdown has waited for it").isCompletedWithValue(true);
+        }
         assertThat(first.marked).as("the agent is marked by the old leader").isNotDone();
         first.trackAgents(standby.awaitLead(LifeCycle.LONG));
         assertThat(first.marked).as("by the new one").succeedsWithin(LifeCycle.LONG);
@@ -187,8 +216,10 @@ class TermEndingTest {
 
     private void linger(boolean isSlow) {
       if (isSlow) {
+        // First, or a slow start of the tracking would take the listener beyond its ten seconds.
+        Deadline end = Deadline.after(SLOW);
         trackAgents(own.join());
-        Uninterruptibly.await(Deadline.after(SLOW), new CountDownLatch(1)::await);
+        Uninterruptibly.await(end, new CountDownLatch(1)::await);
       }
     }
 

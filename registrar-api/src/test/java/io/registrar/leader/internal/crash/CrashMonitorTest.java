@@ -37,6 +37,7 @@ class CrashMonitorTest implements Election {
   private volatile Optional<Candidate> elected = Optional.of(ANN);
   private volatile Optional<PortRecord> published = Optional.empty();
   private final CrashMonitor monitor = new CrashMonitor(() -> published, () -> Optional.of(this));
+  private volatile Duration notice = Duration.ZERO;
   private ServerSocket port;
   private Thread thread;
 
@@ -68,6 +69,7 @@ class CrashMonitorTest implements Election {
       port.close();
     }
     assertThat(deposed.poll(LONG_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo("second");
+    assertThat(notice).as("the time in which a living leader renews").isEqualTo(Renewals.NOTICE);
   }
 
   @Test
@@ -112,6 +114,7 @@ class CrashMonitorTest implements Election {
 
   @Override
   public boolean depose(String identity, Duration notice, Duration timeout) {
+    this.notice = notice;
     return deposed.add(identity);
   }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,8 +149,17 @@ class FailuresTest {
     CompletableFuture<Response> inFlight = master.sendAsync("/agents/a", "PUT", AGENT);
     await(committing);
     CompletableFuture<Void> stopped = CompletableFuture.runAsync(master::close);
-    assertThat(inFlight).isNotDone();
-    go.countDown();
+    try {
+      // The port outlasts the term, and takes no write once that is ending.
+      Awaitility.await()
+          .atMost(10, TimeUnit.SECONDS)
+          .until(() -> master.get("/health/ready").status() == 503);
+      assertThat(master.put("/agents/b", AGENT).status()).isEqualTo(503);
+      assertThat(master.get("/health/live").status()).isEqualTo(200);
+      assertThat(inFlight).isNotDone();
+    } finally {
+      go.countDown();
+    }
     assertThat(inFlight.get(10, TimeUnit.SECONDS).status()).isEqualTo(201);
     stopped.get(30, TimeUnit.SECONDS);
   }
