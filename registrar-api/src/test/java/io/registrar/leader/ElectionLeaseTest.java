@@ -77,6 +77,18 @@ class ElectionLeaseTest {
   }
 
   @Test
+  void aTermEndsWithItsLeaseThoughNobodyHasFencedIt() throws Exception {
+    try (BareTerm bare = new BareTerm()) {
+      ElectionLease lease = hold(after(20_000));
+      Term term = bare.termWith(Optional.of(lease));
+      term.startMonitoring();
+      memory.letLeaseRunOut();
+      lease.startMonitoring();
+      assertThat(term.ending.over).succeedsWithin(LONG).isEqualTo(TermEnd.LEASE_LOST);
+    }
+  }
+
+  @Test
   void aLeaseThatIsRegainedAfterItsTermIsGivenBack() throws Exception {
     Election election = election();
     var own = new CompletableFuture<ElectionLease>();

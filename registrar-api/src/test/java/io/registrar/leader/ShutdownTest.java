@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.Progress;
 import io.registrar.Registrar;
+import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
+import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,6 +73,18 @@ class ShutdownTest {
     mayStop.complete(true);
     assertThat(returned).succeedsWithin(LONG);
     assertThat(ElectorView.of(elector).closing().isDone()).isEqualTo(closes);
+  }
+
+  @Test
+  void noMoveBeginsInATermThatIsOver() {
+    blockedIn(elector::standDown);
+    master.awaitStop(1);
+    StorageSource target =
+        () -> {
+          throw new AssertionError("the target was opened");
+        };
+    assertThatThrownBy(() -> elector.move(target, new RegistryMove.Place("b", ""), Progress.NONE))
+        .isInstanceOf(UnavailableException.class);
   }
 
   @Test
