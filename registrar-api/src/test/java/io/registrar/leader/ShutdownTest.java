@@ -67,6 +67,7 @@ class ShutdownTest {
     hold.close();
     assertThat(master.awaitStop(1).reason()).isEqualTo(LeaderEnd.Reason.CLOSED);
     assertThat(elector.registrar()).isEmpty();
+    assertThat(elector.health().state()).isEqualTo(LeaderHealth.State.STANDING_BY);
     assertThat(returned).failsWithin(A_WHILE);
     assertThat(ElectorView.of(elector).closing()).isNotDone();
 
