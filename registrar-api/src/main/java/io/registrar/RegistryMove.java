@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.UrlSecrets;
 import io.registrar.internal.commit.LeadingRegistrar;
 import io.registrar.internal.move.LastCopy;
 import io.registrar.internal.move.MoveTarget;
@@ -62,7 +63,7 @@ public final class RegistryMove {
      * The flags without credentials in URLs, for text that is stored, logged or sent to clients.
      */
     String redactedFlags() {
-      return flags.replaceAll("://[^/]*@", "://...@");
+      return UrlSecrets.hiddenIn(flags);
     }
   }
 

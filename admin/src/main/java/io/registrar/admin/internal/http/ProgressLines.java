@@ -3,6 +3,7 @@ package io.registrar.admin.internal.http;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
+import io.registrar.internal.UrlSecrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -55,8 +56,7 @@ public final class ProgressLines implements AutoCloseable {
 
   public void failed(String message) {
     // A failed move repeats its flags, and a URL among them may hold a password.
-    String redacted = message.replaceAll("://[^/]*@", "://...@");
-    LOG.warn("{} {} has failed: {}", ctx.method(), ctx.path(), redacted);
+    LOG.warn("{} {} has failed: {}", ctx.method(), ctx.path(), UrlSecrets.hiddenIn(message));
     line(json -> json.writeStringField("error", message));
   }
 
