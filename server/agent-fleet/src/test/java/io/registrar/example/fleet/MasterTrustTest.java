@@ -9,11 +9,15 @@ import io.registrar.login.Login;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +31,19 @@ class MasterTrustTest {
 
   private final Population population = new Population(1);
   @TempDir private Path directory;
+
+  /** The fleet gives a connection five seconds, which a busy JVM's first one can exceed. */
+  @BeforeAll
+  static void connectOnce(@TempDir Path directory) throws Exception {
+    try (HttpsStub master = new HttpsStub(directory, "IP:127.0.0.1", BODY)) {
+      var files = new MasterAccess.Files(null, master.authority(), null, null);
+      MasterAccess access = MasterAccess.open(List.of(master.address()), files, Map.of());
+      HttpClient.newBuilder()
+          .sslContext(access.tls())
+          .build()
+          .send(HttpRequest.newBuilder(master.address()).build(), BodyHandlers.discarding());
+    }
+  }
 
   @ParameterizedTest
   @CsvSource({
