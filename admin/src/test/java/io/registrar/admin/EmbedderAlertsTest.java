@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.leader.LeaderElector;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.snapshot.BackupOptions;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The shipped alerts and dashboard, held against what an embedder's master exports. */
 class EmbedderAlertsTest {
-  private static final Path SHARE = Path.of("../package/src/files/share");
+  private static final Path SHARE = Checkout.file("package/src/files/share");
   private static final Pattern METRIC = Pattern.compile("\\b(master|registrar|http)_[a-z_]+");
 
   /** Three hours of trouble, by the series that it shows in. The others keep their real value. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,8 @@ import java.util.stream.Stream;
 
 /** Tries the shipped alerts with Prometheus' own tool. */
 final class Promtool {
-  static final Path ALERTS = Path.of("../package/src/files/share/prometheus/registrar-alerts.yml");
+  static final Path ALERTS =
+      Checkout.file("package/src/files/share/prometheus/registrar-alerts.yml");
 
   private Promtool() {}
 

@@ -3,6 +3,7 @@ package io.registrar.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.internal.Library;
 import java.io.File;
 import java.io.IOException;
@@ -88,7 +89,7 @@ class OldLibrariesTest {
   @Test
   void theManualNamesTheSameVersions() throws IOException {
     Stream<String> table =
-        Files.readAllLines(Path.of("../docs/packaging.md")).stream()
+        Files.readAllLines(Checkout.file("docs/packaging.md")).stream()
             .dropWhile(line -> !line.startsWith("| every backend"))
             .takeWhile(line -> line.startsWith("|"))
             .flatMap(row -> Stream.of(row.split("\\|")[2].strip().split(", ")))

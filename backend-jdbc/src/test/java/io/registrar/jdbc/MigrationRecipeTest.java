@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.Storage;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ class MigrationRecipeTest {
 
   @Test
   void anAccountThatMayCreateNothingCommits() throws Exception {
-    Matcher recipe = RECIPE.matcher(Files.readString(Path.of("../docs/jdbc.md")));
+    Matcher recipe = RECIPE.matcher(Files.readString(Checkout.file("docs/jdbc.md")));
     assertThat(recipe.find()).isTrue();
     TestDatabase database = TestDatabase.fresh();
     String user = "migrated_" + database.name();

@@ -7,6 +7,7 @@ import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.AdmitFramework;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.Test;
  * The views show what a registrar wrote, and the queries of docs/jdbc.md run as they stand there.
  */
 class ViewsTest {
-  private static final Path PAGE = Path.of("..", "docs", "jdbc.md");
+  private static final Path PAGE = Checkout.file("docs/jdbc.md");
   private static final Pattern QUERY = Pattern.compile("```sql\\n(.*?)```", Pattern.DOTALL);
   private static final List<String> VIEWS =
       List.of(

@@ -2,6 +2,7 @@ package io.registrar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.tck.report.TckReport;
 import java.io.PrintWriter;
@@ -59,7 +60,7 @@ class RegistrarCommandTest {
             .filter(line -> line.matches(" +\\d+ .*"))
             .map(line -> line.replaceFirst(" +(\\d+) +(.*)", "| $1 | $2 |"))
             .toList();
-    assertThat(Files.readAllLines(Path.of("../docs/registrar-command.md")))
+    assertThat(Files.readAllLines(Checkout.file("docs/registrar-command.md")))
         .filteredOn(line -> line.matches("\\| \\d+ \\|.*"))
         .hasSameSizeAs(ExitStatus.values())
         .containsExactlyElementsOf(rows);

@@ -2,6 +2,7 @@ package io.registrar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts in {@code bin/}, on a java that only repeats what it is told. */
 class StartScriptsTest {
-  private static final Path BIN = Path.of("..", "bin");
+  private static final Path BIN = Checkout.file("bin");
 
   @TempDir private Path root;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class AlertsTest {
   private static final Path ALERTS = Path.of("src/files/share/prometheus/registrar-alerts.yml");
   private static final Path SCENES = Path.of("src/test/prometheus/registrar-alerts-test.yml");
   private static final Path DASHBOARD = Path.of("src/files/share/grafana/registrar.json");
-  private static final Path MANUAL = Path.of("../docs/monitoring.md");
+  private static final Path MANUAL = Checkout.file("docs/monitoring.md");
   private static final String PATH = System.getenv("PATH");
 
   @TempDir private Path directory;

@@ -2,6 +2,7 @@ package io.registrar.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class CheckoutScriptsTest {
   private void checkOutAs(String name) throws IOException {
     root = directory.resolve(name);
     target = root.resolve("server/reference-master/target");
-    Path scripts = Path.of("../bin").toRealPath();
+    Path scripts = Checkout.file("bin").toRealPath();
     Files.createDirectories(root.resolve("bin/lib"));
     for (String script : new String[] {"reference-master", "lib/launch.sh"}) {
       Files.copy(scripts.resolve(script), root.resolve("bin").resolve(script));

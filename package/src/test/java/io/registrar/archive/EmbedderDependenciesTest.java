@@ -2,6 +2,7 @@ package io.registrar.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,7 @@ class EmbedderDependenciesTest {
   void eachArtifactBringsTheVersionsThatAreTestedAndPacked() throws Exception {
     Path root = ProcessResult.unpack(unpacked);
     String version = root.getFileName().toString().replace("registrar-", "");
-    Files.copy(Path.of("../pom.xml"), directory.resolve("pom.xml"));
+    Files.copy(Checkout.file("pom.xml"), directory.resolve("pom.xml"));
     StringBuilder modules = new StringBuilder();
     for (String ours : ARTIFACTS) {
       String dependency =
@@ -45,12 +46,12 @@ class EmbedderDependenciesTest {
               + version
               + "</version></dependency></dependencies>";
       modules.append(module("with-" + ours, String.format(Locale.ROOT, POM, ours, dependency)));
-      Path pom = Path.of("..", ours.replace("registrar-admin", "admin"), "pom.xml");
+      Path pom = Checkout.file(ours.replace("registrar-admin", "admin") + "/pom.xml");
       modules.append(module(ours, Files.readString(pom)));
     }
     Path all = directory.resolve("all.xml");
     for (String forTests : List.of("tck", "tck-fault")) {
-      modules.append(module(forTests, Files.readString(Path.of("..", forTests, "pom.xml"))));
+      modules.append(module(forTests, Files.readString(Checkout.file(forTests + "/pom.xml"))));
     }
     Files.writeString(
         all, String.format(Locale.ROOT, POM, "all", "<modules>" + modules + "</modules>"));

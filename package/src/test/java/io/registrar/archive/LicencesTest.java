@@ -2,6 +2,7 @@ package io.registrar.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -35,7 +36,7 @@ class LicencesTest {
 
   @Test
   void theArchiveAndEachOfOurJarsHaveOurLicence() throws IOException {
-    String ours = Files.readString(Path.of("../LICENSE"));
+    String ours = Files.readString(Checkout.file("LICENSE"));
     assertThat(root.resolve("LICENSE")).hasContent(ours);
     assertThat(libraries())
         .filteredOn(Library::isOurs)

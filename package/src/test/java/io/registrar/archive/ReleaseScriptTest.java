@@ -2,6 +2,7 @@ package io.registrar.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class ReleaseScriptTest {
         new String[] {"release/owner.sh", "release/repository.sh", "src/archive.xml"}) {
       write("package/" + file, Files.readString(Path.of(file)));
     }
-    write("bin/release", Files.readString(Path.of("../bin/release")));
+    write("bin/release", Files.readString(Checkout.file("bin/release")));
     ProcessResult.script(tools.resolve("mdbook"), "exit 1");
     ProcessResult.script(checkout.resolve("bin/site"), "mkdir \"$2\"");
     write("pom.xml", pom("registrar", "<revision>2.0.0</revision>"));

@@ -1,5 +1,6 @@
 package io.registrar.docs;
 
+import static io.registrar.fixture.checkout.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** {@code docs/mesos-compatibility.md} names tests that exist. */
 class CompatibilityPageTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final Path PAGE = ROOT.resolve("docs/mesos-compatibility.md");
   private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
   private static final Pattern METHOD = Pattern.compile("[A-Z]\\w*(?:Test|Rules)\\.\\w+");

@@ -1,5 +1,6 @@
 package io.registrar.docs;
 
+import static io.registrar.fixture.checkout.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,8 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manual's commands mean the same in bash and in an interactive zsh, the shell of macOS. */
 class PastedCommandsTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-
   @Test
   void everyPageCanBePasted() throws IOException {
     List<Path> pages = MarkdownLinksTest.pages(ROOT);

@@ -1,5 +1,6 @@
 package io.registrar.release;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.tck.fault.internal.ReleaseCheckout;
 import java.io.File;
 import java.io.IOException;
@@ -18,11 +19,7 @@ import java.util.stream.Stream;
 public record BuiltRelease(Path checkout) {
   /** The version that is being tested. */
   public static BuiltRelease today() {
-    Path root = Path.of("").toAbsolutePath();
-    while (!Files.exists(root.resolve("mvnw"))) {
-      root = root.getParent();
-    }
-    return new BuiltRelease(root);
+    return new BuiltRelease(Checkout.ROOT);
   }
 
   /**
@@ -33,7 +30,7 @@ public record BuiltRelease(Path checkout) {
       throws IOException, InterruptedException {
     return new BuiltRelease(
         ReleaseCheckout.built(
-            today().checkout,
+            Checkout.ROOT,
             release.commit(),
             directory,
             "-Punchecked", // makes the jars of tests, which 1.3.0 needs

@@ -2,9 +2,9 @@ package io.registrar.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class VersionTest {
   }
 
   private static List<String> found(String file, String pattern) throws IOException {
-    String text = Files.readString(Path.of("..", file));
+    String text = Files.readString(Checkout.file(file));
     return Pattern.compile(pattern).matcher(text).results().map(it -> it.group(1)).toList();
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.plain.ChosenStorageProvider;
 import io.registrar.tck.plain.ForgetfulPlainStorage;
@@ -63,7 +64,7 @@ class BrokenStoragesTest {
   @Test
   void theKillMatrixOfTheDocumentationIsThis() throws Exception {
     Files.writeString(Path.of("target", "kill-matrix.md"), KillMatrix.markdown());
-    assertThat(Files.readString(Path.of("..", "tck", "README.md"))).contains(KillMatrix.markdown());
+    assertThat(Files.readString(Checkout.file("tck/README.md"))).contains(KillMatrix.markdown());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.registrar.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each sentence of the contract's page is tested, listed as untested, or demands nothing. */
 class ContractSentencesTest {
-  private static final Path PAGE = Path.of("..", "docs", "storage-contract.md");
+  private static final Path PAGE = Checkout.file("docs/storage-contract.md");
   private static final Path LIST = Path.of("src", "test", "resources", "contract-sentences.txt");
   private static final String NO_DEMAND = "demands nothing of a backend";
   private static final String HOW =

@@ -2,6 +2,7 @@ package io.registrar.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/writing-a-backend.md shows is what works. */
 class WritingABackendTest {
-  private static final Path PAGE = Path.of("..", "docs", "writing-a-backend.md");
+  private static final Path PAGE = Checkout.file("docs/writing-a-backend.md");
 
   @Test
   void theClassOfThePageCompiles(@TempDir Path sources) throws Exception {
@@ -62,7 +63,7 @@ class WritingABackendTest {
 
   @Test
   void thePomOfThePageNamesTheVersionsOfThisBuild() throws Exception {
-    String parent = Files.readString(Path.of("..", "pom.xml"));
+    String parent = Files.readString(Checkout.file("pom.xml"));
     String pom = blocks("xml").get(0);
     assertThat(parent).contains("<junit.version>" + version(pom, "junit-bom") + "<");
     for (String module : new String[] {"registrar-api", "tck"}) {

@@ -2,6 +2,7 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.log.internal.storage.LocatedRecord;
 import io.registrar.log.internal.storage.LogInspector;
 import io.registrar.log.node.Pace;
@@ -63,7 +64,7 @@ class GaugesTest {
 
   @Test
   void thoseThatTheAlertsAskForExist() throws Exception {
-    Path alerts = Path.of("../package/src/files/share/prometheus/registrar-alerts.yml");
+    Path alerts = Checkout.file("package/src/files/share/prometheus/registrar-alerts.yml");
     Matcher asked =
         Pattern.compile("registrar_storage_(log_\\w+)").matcher(Files.readString(alerts));
     try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {

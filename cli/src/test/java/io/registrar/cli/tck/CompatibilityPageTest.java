@@ -2,6 +2,7 @@ package io.registrar.cli.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.spi.Capability;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the page shows, and that the one in {@code docs/} is no older than rules and storages. */
 class CompatibilityPageTest {
-  private static final Path PAGE = Path.of("..", "docs", "compatibility.md");
+  private static final Path PAGE = Checkout.file("docs/compatibility.md");
   private static final String STALE =
       "docs/compatibility.md is stale; docs/testing.md has the command that makes it anew";
 
@@ -109,7 +110,7 @@ class CompatibilityPageTest {
             "backend-replicated-log",
             "cluster-tests/campaign",
             "cluster-tests/scripted")) {
-      try (Stream<Path> files = Files.walk(Path.of("..", module, "src"))) {
+      try (Stream<Path> files = Files.walk(Checkout.file(module + "/src"))) {
         files.forEach(file -> sources.add(file.getFileName().toString()));
       }
     }
@@ -121,9 +122,8 @@ class CompatibilityPageTest {
         .isNotEmpty()
         .isSubsetOf(sources);
     assertThat(
-            Path.of(
-                "../backend-replicated-log/src/test/java",
-                CompatibilityPage.OWN_ENSEMBLE.replace('.', '/') + ".java"))
+            Checkout.file("backend-replicated-log/src/test/java")
+                .resolve(CompatibilityPage.OWN_ENSEMBLE.replace('.', '/') + ".java"))
         .exists();
   }
 

@@ -3,6 +3,7 @@ package io.registrar.campaign;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.campaign.cluster.Engine;
+import io.registrar.fixture.checkout.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ record Mutant(String name, Engine engine, Path file, String right, String broken
     return new Mutant(
         name,
         Engine.valueOf(parts.group(1).toUpperCase(Locale.ROOT)),
-        Path.of("../..", parts.group(2)),
+        Checkout.file(parts.group(2)),
         parts.group(3),
         parts.group(4));
   }

@@ -2,6 +2,7 @@ package io.registrar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.tck.fault.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +34,7 @@ class GarbledDirectoryTest {
 
   /** The command's log must show the warning too, and unlike the master's it has no queue. */
   private static final String LOGGING =
-      "-Dlogback.configurationFile="
-          + Path.of("../../cli/src/main/resources/logback.xml").toAbsolutePath();
+      "-Dlogback.configurationFile=" + Checkout.file("cli/src/main/resources/logback.xml");
 
   @TempDir private Path home;
 

@@ -2,7 +2,7 @@ package io.registrar.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.release.BuiltRelease;
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -13,7 +13,7 @@ record ManualSection(List<String> scripts) {
   private static final Pattern SCRIPT = Pattern.compile("(?ms)^( *)```sh[^\\n]*\\n(.*?)^ *```");
 
   static ManualSection of(String page, String heading) throws IOException {
-    String text = Files.readString(BuiltRelease.today().checkout().resolve("docs").resolve(page));
+    String text = Files.readString(Checkout.file("docs/" + page));
     String section = text.split("(?m)^## " + heading + "\n", 2)[1].split("(?m)^## ", 2)[0];
     return new ManualSection(
         SCRIPT

@@ -2,6 +2,7 @@ package io.registrar.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -21,7 +22,7 @@ class SparkLicencesTest {
   void theJarsLicenceIsOursAndNotALibrarys() throws IOException {
     try (FileSystem jar = FileSystems.newFileSystem(SparkHome.JAR)) {
       assertThat(jar.getPath("META-INF/LICENSE"))
-          .hasContent(Files.readString(Path.of("../../LICENSE")));
+          .hasContent(Files.readString(Checkout.file("LICENSE")));
     }
   }
 

@@ -2,6 +2,7 @@ package io.registrar.release.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.release.PromisedLines;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ class AudienceTest {
   void theJavadocShowsNoInternalType() throws IOException {
     Matcher excluded =
         Pattern.compile("(?s)default-cli.*?<excludePackageNames>(.*?)<")
-            .matcher(Files.readString(Path.of("../pom.xml")));
+            .matcher(Files.readString(Checkout.file("pom.xml")));
     assertThat(excluded.find()).isTrue();
     String packages = excluded.group(1).replace(".", "/").replace("*", ".*").replace(':', '|');
     List<Path> shown = new ArrayList<>();
@@ -92,8 +93,8 @@ class AudienceTest {
   }
 
   private static List<Path> libraryModules() throws IOException {
-    try (Stream<Path> all = Files.list(Path.of(".."))) {
-      return Stream.concat(all, Stream.of(Path.of("../integrations/shedlock")))
+    try (Stream<Path> all = Files.list(Checkout.ROOT)) {
+      return Stream.concat(all, Stream.of(Checkout.file("integrations/shedlock")))
           .filter(it -> Files.isDirectory(it.resolve("src/main/java")))
           .filter(it -> !it.endsWith("benchmarks"))
           .toList();

@@ -2,15 +2,16 @@ package io.registrar.campaign.embedder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** The lookout goes by words that the product does not promise. Without them it would be blind. */
 class LookoutTest {
   private static final Path CANDIDACY =
-      Path.of("../../registrar-api/src/main/java/io/registrar/leader/Candidacy.java");
+      Checkout.file("registrar-api/src/main/java/io/registrar/leader/Candidacy.java");
   private static final Path COMPACTOR =
-      Path.of("../../backend-replicated-log/src/main/java/io/registrar/log/registry")
+      Checkout.file("backend-replicated-log/src/main/java/io/registrar/log/registry")
           .resolve("LogCompactor.java");
 
   @Test

@@ -2,6 +2,7 @@ package io.registrar.example.flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Program;
 import java.io.IOException;
@@ -21,7 +22,7 @@ class ReadmeTest {
 
   @Test
   void theSecondInstanceTakesOverWithTheNextNumber(@TempDir Path project) throws IOException {
-    Matcher source = SOURCE.matcher(Files.readString(Path.of("../../README.md")));
+    Matcher source = SOURCE.matcher(Files.readString(Checkout.file("README.md")));
     assertThat(source.find()).isTrue();
     Command tickets =
         PrintedProgram.compile(project, Map.of("Tickets.java", source.group(1))).command("Tickets");

@@ -3,6 +3,7 @@ package io.registrar.example.flags;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The program of {@code docs/tutorial.md}, which has no other copy, answers as the page says. */
 class TutorialTest {
-  private static final String PAGE = read(Path.of("../../docs/tutorial.md"));
+  private static final String PAGE = read(Checkout.file("docs/tutorial.md"));
   private static final Pattern SOURCE =
       Pattern.compile("Save this as `(\\S+\\.java)`.*?```java\n(.*?)```", Pattern.DOTALL);
   private static final Pattern PRINTED = Pattern.compile(":800.*\n```\n\n```text\n([^`]*)```");

@@ -2,6 +2,7 @@ package io.registrar.example.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the pages on embedding show is in the source, but for indentation. */
 class EmbeddingDocsTest {
-  private static final Path DOCS = Path.of("../../docs");
+  private static final Path DOCS = Checkout.file("docs");
   private static final List<String> PAGES =
       List.of(
           "embedding.md",
@@ -29,12 +30,12 @@ class EmbeddingDocsTest {
           "testing-your-program.md");
   private static final Path SOURCE = Path.of("src/main/java");
   private static final Path TESTS = Path.of("src/test/java");
-  private static final Path FLAGS = Path.of("../feature-flags/src");
-  private static final Path GUICE = Path.of("../../registrar-api/src/test/java/io/registrar/guice");
+  private static final Path FLAGS = Checkout.file("examples/feature-flags/src");
+  private static final Path GUICE = Checkout.file("registrar-api/src/test/java/io/registrar/guice");
   private static final Path TESTING =
-      Path.of("../../registrar-api/src/test/java/io/registrar/testing");
+      Checkout.file("registrar-api/src/test/java/io/registrar/testing");
   private static final Path GROWING =
-      Path.of("../../registrar-api/src/test/java/io/registrar/growing");
+      Checkout.file("registrar-api/src/test/java/io/registrar/growing");
   private static final Pattern SNIPPET = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.example.notes.ShortNotes;
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.tck.fault.internal.ReleaseCheckout;
@@ -62,7 +63,7 @@ class JobUpgradeTest {
     String module = "integrations/spring-boot-example";
     oldJar =
         ReleaseCheckout.built(
-                Path.of("../.."), COMMIT, built, "-Pintegrations,unchecked", "-pl", module, "-am")
+                Checkout.ROOT, COMMIT, built, "-Pintegrations,unchecked", "-pl", module, "-am")
             .resolve(module + "/target/registrar-spring-boot-example-" + OLD + "-app.jar");
     assertThat(oldJar).exists();
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.leader.LeaderElector;
 import io.registrar.memory.SharedMemory;
 import io.registrar.shedlock.RegistrarLockProvider;
@@ -113,7 +114,7 @@ class ScheduledMethodsTest {
     String source =
         Files.readString(
             Path.of("src/test/java/io/registrar/example/scheduled/DailyInvoices.java"));
-    assertThat(Files.readString(Path.of("../../docs/scheduled-methods.md")))
+    assertThat(Files.readString(Checkout.file("docs/scheduled-methods.md")))
         .contains(source.substring(source.indexOf("@Component")));
   }
 }

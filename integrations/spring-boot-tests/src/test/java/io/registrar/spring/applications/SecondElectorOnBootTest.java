@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.registrar.Registrar;
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderListener;
 import io.registrar.record.RecordType;
@@ -178,7 +179,7 @@ class SecondElectorOnBootTest {
 
   @Test
   void theManualShowsThisCode() throws IOException {
-    String page = Files.readString(Path.of("../../docs/spring-boot.md"));
+    String page = Files.readString(Checkout.file("docs/spring-boot.md"));
     int from = page.indexOf("@Bean(defaultCandidate");
     Path source = Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java");
     assertThat(Files.readString(source))

@@ -7,6 +7,7 @@ import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RequestKey;
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.leader.LeaderElector;
 import io.registrar.record.RecordType;
@@ -86,7 +87,7 @@ class TransactionsOnBootTest {
 
   @Test
   void theManualShowsThisCode() throws IOException {
-    String page = Files.readString(Path.of("../../docs/spring-boot.md"));
+    String page = Files.readString(Checkout.file("docs/spring-boot.md"));
     int from = page.indexOf("@Transactional(");
     assertThat(
             Files.readString(

@@ -3,6 +3,7 @@ package io.registrar.example.master;
 import static io.registrar.example.master.RunningMaster.AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.checkout.Checkout;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -25,8 +26,8 @@ class PrometheusTest {
   /** What the package has for Prometheus and Grafana. */
   private static final List<Path> QUESTIONS =
       List.of(
-          Path.of("../../package/src/files/share/prometheus/registrar-alerts.yml"),
-          Path.of("../../package/src/files/share/grafana/registrar.json"));
+          Checkout.file("package/src/files/share/prometheus/registrar-alerts.yml"),
+          Checkout.file("package/src/files/share/grafana/registrar.json"));
 
   @AutoClose private final RunningMaster master = RunningMaster.inMemory();
 

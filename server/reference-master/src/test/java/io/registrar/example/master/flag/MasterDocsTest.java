@@ -3,10 +3,10 @@ package io.registrar.example.master.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.example.master.ExitCode;
+import io.registrar.fixture.checkout.Checkout;
 import io.registrar.spi.StorageCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
@@ -71,7 +71,7 @@ class MasterDocsTest {
 
   /** The body of the first table under a heading, without backticks. */
   private static List<String> rows(String page, String heading) throws IOException {
-    return Files.readAllLines(Path.of("../../docs", page + ".md")).stream()
+    return Files.readAllLines(Checkout.file("docs/" + page + ".md")).stream()
         .dropWhile(line -> !line.equals("## " + heading))
         .dropWhile(line -> !line.startsWith("|-"))
         .skip(1)
