@@ -19,10 +19,10 @@
 
   <modules>
     <module>bom</module>
-    <module>fixtures/junit</module>
+    <module>tests/fixtures/junit</module>
     <module>registrar-api</module>
     <module>tck-fault</module>
-    <module>fixtures/servers</module>
+    <module>tests/fixtures/servers</module>
     <module>tck</module>
     <!-- The longest first, for whoever builds modules beside each other (-T2). -->
     <module>backend-replicated-log</module>
@@ -34,12 +34,12 @@
     <module>server</module>
     <module>examples</module>
     <module>benchmarks</module>
-    <module>releases</module>
-    <module>cluster-tests/scripted</module>
-    <module>cluster-tests/campaign</module>
-    <module>architecture</module>
+    <module>tests/releases</module>
+    <module>tests/cluster-tests/scripted</module>
+    <module>tests/cluster-tests/campaign</module>
+    <module>tests/architecture</module>
     <module>package</module>
-    <module>fixtures/summary</module>
+    <module>tests/fixtures/summary</module>
   </modules>
 
   <properties>
@@ -648,7 +648,7 @@
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
           <systemPropertyVariables>
-            <!-- For fixtures/junit. -->
+            <!-- For tests/fixtures/junit. -->
             <test.excluded>${test.excluded}</test.excluded>
             <test.reports>${project.build.directory}/surefire-reports</test.reports>
             <!-- For tests that run Maven: that of the wrapper is not on the PATH. -->

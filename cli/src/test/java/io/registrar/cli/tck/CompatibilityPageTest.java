@@ -108,8 +108,8 @@ class CompatibilityPageTest {
             "registrar-api",
             "backend-jdbc",
             "backend-replicated-log",
-            "cluster-tests/campaign",
-            "cluster-tests/scripted")) {
+            "tests/cluster-tests/campaign",
+            "tests/cluster-tests/scripted")) {
       try (Stream<Path> files = Files.walk(Checkout.file(module + "/src"))) {
         files.forEach(file -> sources.add(file.getFileName().toString()));
       }
