@@ -108,7 +108,7 @@
     <!-- The formatter is slow, and so checks only with the slow tests and in CI. -->
     <formatter.phase>none</formatter.phase>
 
-    <!-- Tests that generate faults, mostly wait, or need another program, are tagged "slow" and run by -Pslow.
+    <!-- Tests that take seconds, such as those that generate faults or wait, or that need another program, are tagged "slow" and run by -Pslow.
          Those that take minutes, or measure, are tagged "full". -Pfull runs both. -->
     <test.excluded>slow | full</test.excluded>
 
@@ -132,7 +132,10 @@
     <test.jvms>1</test.jvms>
     <!-- The same for the modules whose ordinary tests wait much, while their slow ones need the machine. -->
     <test.jvms.unlessSlow>2</test.jvms.unlessSlow>
-    <test.jvms.ofTheApi>4</test.jvms.ofTheApi>
+    <test.jvms.ofTheApi>3</test.jvms.ofTheApi>
+    <!-- The same for the modules whose ordinary tests take less time than the start of a second JVM. -->
+    <test.jvms.ifSlow>1</test.jvms.ifSlow>
+    <test.jvms.ofTheMaster>1</test.jvms.ofTheMaster>
     <!-- The same for a module whose tests measure under -Pfull, and must then run alone. -->
     <test.jvms.unlessMeasuring>2</test.jvms.unlessMeasuring>
 
@@ -917,6 +920,8 @@
       <properties>
         <test.excluded>!(slow | in-parts) | full</test.excluded>
         <formatter.phase>process-sources</formatter.phase>
+        <test.jvms.ifSlow>2</test.jvms.ifSlow>
+        <test.jvms.ofTheMaster>3</test.jvms.ofTheMaster>
         <test.jvms.unlessSlow>1</test.jvms.unlessSlow>
         <test.jvms.ofTheApi>2</test.jvms.ofTheApi>
         <test.jvm.compiler.ofSearches>-XX:+TieredCompilation</test.jvm.compiler.ofSearches>
@@ -929,6 +934,7 @@
         <test.timeout>1d</test.timeout>
         <test.quiet>false</test.quiet>
         <test.jvms.unlessMeasuring>1</test.jvms.unlessMeasuring>
+        <test.jvms.ofTheMaster>3</test.jvms.ofTheMaster>
         <test.rulesBesideEachOther>false</test.rulesBesideEachOther>
         <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
         <test.jvms.unlessSlow>1</test.jvms.unlessSlow>

@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>io.registrar.admin</module.name>
-    <test.jvms>${test.jvms.unlessMeasuring}</test.jvms>
+    <test.jvms>${test.jvms.ifSlow}</test.jvms>
   </properties>
 
   <dependencies>

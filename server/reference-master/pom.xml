@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>io.registrar.example.master</module.name>
-    <test.jvms>3</test.jvms>
+    <test.jvms>${test.jvms.ofTheMaster}</test.jvms>
   </properties>
 
   <dependencies>

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What callers are told when a registrar gives up on a writer that is stuck in their code. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class BlockedOperationTest {
   record Job(String id) {}
 
@@ -124,7 +125,6 @@ class BlockedOperationTest {
   }
 
   @Test
-  @Tag("slow")
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aBatchInFlightThatHangsTooIsUnknown() throws Exception {
     registrar = Registrar.recover(storage, options().storeTimeout(Duration.ofMillis(500)).build());

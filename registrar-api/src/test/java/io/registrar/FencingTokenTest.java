@@ -42,7 +42,7 @@ class FencingTokenTest {
   @Test
   @Search
   void tokensGrowThroughAnySequenceOfProcedures() throws Exception {
-    for (long seed = 1; seed <= ThisRun.cases(15, 150); seed++) {
+    for (long seed = 1; seed <= ThisRun.cases(5, 150); seed++) {
       Random random = new Random(seed);
       storage = new ScriptedStorage(Capability.DURABLE);
       highest = 0;

@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A commit takes effect, and its answer is lost: the operator must not hear "not done". */
+@Tag("slow")
 class ChangeInDoubtTest {
   private final AtomicBoolean losesAnswer = new AtomicBoolean();
   @TempDir private Path work;

@@ -22,11 +22,13 @@ import java.util.Map;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.handler.DefaultHandler;
 import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /** A standard {@code EventSource} gives up at any answer but 200 with its type. */
+@Tag("slow")
 class EventSourceTest {
   private static final String[] EVENTS = {"Accept", "text/event-stream"};
 

@@ -27,10 +27,12 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees of records that are overdue, and what becomes of a repair of one. */
+@Tag("slow")
 class ExpiringRecordsTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final ConditionFactory SOON = await().atMost(LONG);

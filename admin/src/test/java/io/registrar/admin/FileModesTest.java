@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ class FileModesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"replicated_log", "leveldb"})
+  @Tag("slow")
   void onlyTheOwnerReachesNewFilesWithRecords(String storage) throws Exception {
     run(storage);
 

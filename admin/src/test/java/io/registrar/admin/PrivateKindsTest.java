@@ -57,6 +57,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Walks over all routes, in each state in which a master may have a private value to tell. */
+@Tag("slow")
 class PrivateKindsTest {
   private static final ConditionFactory SOON = await().atMost(Duration.ofMinutes(1));
   private static final String VALUE = "hunter2";
@@ -99,7 +100,6 @@ class PrivateKindsTest {
   }
 
   @Test
-  @Tag("slow")
   void aLeaderAndItsStandbyTellOnlyAdministrators() throws Exception {
     try (EmbeddedMaster leader = filled();
         EmbeddedMaster standby = new EmbeddedMaster(on("standby"), options)) {

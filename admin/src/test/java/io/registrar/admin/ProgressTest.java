@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Progress crosses the socket while the work goes on: here it cannot end until a line has come. */
+@Tag("slow")
 class ProgressTest {
   /** Long enough to be compressed, which would hold it back. */
   private static final String REASON = "waiting for member 2;".repeat(100);

@@ -19,9 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commits in doubt while another master takes over, and takeovers that arrive late. */
+@Tag("slow")
 class CommitDuringTakeoverTest {
   @Test
   void commitAppliedBeforeATakeoverIsAcknowledged() throws Exception {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.leader.LeaderElector;
 import io.registrar.tck.fault.Deadline;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A master that meets rows that were edited by hand names the way out. */
+@Tag("slow")
 class EditedRowsTest {
   @ParameterizedTest
   @CsvSource(

@@ -135,6 +135,7 @@ class ElectionTest {
   }
 
   @Test
+  @Tag("slow")
   void unrenewedLeaseIsTakenOverAfterTheClockIsSetBack() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     database.open().close();

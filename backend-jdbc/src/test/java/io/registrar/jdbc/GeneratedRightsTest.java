@@ -2,8 +2,6 @@ package io.registrar.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.fixture.junit.Search;
-import io.registrar.fixture.junit.ThisRun;
 import io.registrar.jdbc.internal.postgres.PostgresDialect;
 import io.registrar.jdbc.internal.postgres.TableVersion;
 import java.sql.SQLException;
@@ -13,6 +11,7 @@ import java.util.Random;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * is run by a user who is no superuser, and has the rights that the warning names.
  */
 class GeneratedRightsTest {
-  private static final int CASES = Integer.getInteger("test.rights.cases", ThisRun.cases(15, 150));
+  private static final int CASES = Integer.getInteger("test.rights.cases", 150);
 
   private static final List<String> GRANTS =
       """
@@ -65,7 +64,7 @@ class GeneratedRightsTest {
   private Handle admin;
 
   @Test
-  @Search
+  @Tag("slow")
   void theWarningAgreesWithTheServer() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     TestRoles roles = new TestRoles(database);

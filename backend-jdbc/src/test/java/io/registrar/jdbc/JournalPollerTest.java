@@ -33,12 +33,14 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The journal is optional and may be stale: then commits go on, and feeds say so. */
+@Tag("slow")
 class JournalPollerTest {
   private static final String OTHERS =
       " from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()"

@@ -21,11 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The candidate's half of rule 8.1, which is the same for all dialects. */
+@Tag("slow")
 class LeaseHolderTest {
   private static final Duration LEASE = Duration.ofHours(1);
   private static final Duration OWN_PART = LEASE.multipliedBy(9).dividedBy(10);

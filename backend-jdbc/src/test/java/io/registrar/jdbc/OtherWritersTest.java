@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The warning about other roles, in the set-ups that matter most. */
+@Tag("slow")
 class OtherWritersTest {
   private final TestDatabase database;
   private final TestRoles roles;
@@ -109,7 +110,6 @@ class OtherWritersTest {
   }
 
   @Test
-  @Tag("slow")
   void defaultPrivilegesAreReportedUntilTheRemedyHasRun() throws Exception {
     String master = roles.master();
     String anon = roles.role("");

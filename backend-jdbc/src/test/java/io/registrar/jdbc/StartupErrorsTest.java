@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What cannot be used is refused, and the message says what to do. */
+@Tag("slow")
 class StartupErrorsTest {
   private static final String SECRET = "wrong secret";
 
@@ -250,7 +251,6 @@ class StartupErrorsTest {
   }
 
   @Test
-  @Tag("slow")
   void aServerThatDoesNotSync() throws Exception {
     try (PostgresServer server = PostgresServer.startNew("fsync = off")) {
       assertThatThrownBy(() -> TestDatabase.on(server).open())

@@ -20,9 +20,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tables of this release, and the next one, which would have a column and a table more. */
+@Tag("slow")
 class TableUpgradeTest {
   private static final int NEXT = 2;
   private static final String TABLES = "select version from registrar_schema where part = 'tables'";

@@ -38,11 +38,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The views show what a registrar wrote, and the queries of docs/jdbc.md run as they stand there.
  */
+@Tag("slow")
 class ViewsTest {
   private static final Path PAGE = Checkout.file("docs/jdbc.md");
   private static final Pattern QUERY = Pattern.compile("```sql\\n(.*?)```", Pattern.DOTALL);

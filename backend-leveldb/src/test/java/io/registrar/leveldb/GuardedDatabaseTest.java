@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What ends the process, or goes unnoticed, when the native library is left to itself. */
 @Timeout(60)
+@Tag("slow")
 class GuardedDatabaseTest {
   @TempDir Path work;
 

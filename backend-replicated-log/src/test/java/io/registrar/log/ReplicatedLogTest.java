@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ class ReplicatedLogTest {
 
   /** Repeated, because the caller races with the replica's thread. */
   @Test
+  @Tag("slow")
   void truncatesRightAfterAnAppendOrATruncation() throws Exception {
     try (ReplicatedLog log = open()) {
       LogWriter writer = log.writer("test", CALL);

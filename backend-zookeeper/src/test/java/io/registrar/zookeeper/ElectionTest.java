@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules 8.1 to 8.3, on one server. */
+@Tag("slow")
 class ElectionTest {
   private static final Candidate ANN = new Candidate("ann", "http://10.0.0.1:5050");
   private static final Candidate BOB = new Candidate("b:o/b", "");
@@ -128,7 +129,6 @@ class ElectionTest {
 
   /** The client's threads log before they report a lost connection, and a log may hang. */
   @Test
-  @Tag("slow")
   void aLeaseEndsByTheClockWhileTheClientReportsNothing() throws Exception {
     shortenAnnsSession();
     Leadership won = anns.election().campaign(ANN, LONG).orElseThrow();

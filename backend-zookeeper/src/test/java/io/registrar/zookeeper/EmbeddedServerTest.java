@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only a server that a test can reach into shows. */
+@Tag("slow")
 class EmbeddedServerTest {
   @AutoClose private EmbeddedServer server;
 
@@ -57,7 +58,6 @@ class EmbeddedServerTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aSessionOutlivesTheExpiryOfTheZooKeeperSession() throws Exception {
     try (Storage storage = open()) {

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is special about following the journal. */
+@Tag("slow")
 class JournalFeedTest {
   private static final String LONG = "an id that is too long for the name of a node ";
   private static final Duration BRIEFLY = Duration.ofMillis(50);
@@ -182,7 +183,6 @@ class JournalFeedTest {
   }
 
   @Test
-  @Tag("slow")
   void resumesAndWatchesAgainAfterItsSessionExpired() throws Exception {
     ChangeFeed feed = after(0);
     assertReaches(feed, commit(session, "a", "1"));

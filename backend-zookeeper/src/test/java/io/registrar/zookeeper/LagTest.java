@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three servers, each a process of its own: some are stopped, some killed. */
+@Tag("slow")
 class LagTest {
   @AutoClose private static Quorum quorum;
 
@@ -83,7 +84,6 @@ class LagTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aSessionGoesOnWhenTheLeadingServerIsKilled() throws Exception {
     try (Storage storage = Registries.open("zk://" + quorum.addresses() + "/kills")) {

@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.curator.test.InstanceSpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An ensemble, of one, whose sessions live on one server alone, and so own no ephemeral nodes. */
+@Tag("slow")
 class LocalSessionsTest {
   private static Path configure(Path directory, int clientPort) throws Exception {
     Path data = Files.createDirectory(directory.resolve("data"));

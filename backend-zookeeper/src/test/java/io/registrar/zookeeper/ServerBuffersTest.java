@@ -20,11 +20,13 @@ import java.util.Optional;
 import org.apache.curator.test.InstanceSpec;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One server has the larger buffer, the other was forgotten. */
+@Tag("slow")
 class ServerBuffersTest {
   private static final int BUFFER = 4 << 20;
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class SessionLeaseTest {
    */
   @ParameterizedTest
   @CsvSource({"1, PT1H", "13, PT1H", "13, PT0.2S"})
+  @Tag("slow")
   void aLeaseWhoseLastAnswerIsLateEndsBeforeTheStandbyWrites(int late, Duration standbys)
       throws Exception {
     // A slow machine can cost the leader its lease before the late answer, which shows nothing.

@@ -12,10 +12,12 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rule 5.4 for {@code open}, at a server that takes the connection and never answers. */
+@Tag("slow")
 class SilentServerTest {
   @Test
   void anOpenEndsLongBeforeTheSessionTimeout(@TempDir Path directory) throws Exception {

@@ -20,6 +20,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A new ZooKeeper session can reach a server that lags, at any request of a call. Such a server
  * answers reads from an earlier state until the session has sent something through the quorum.
  */
+@Tag("slow")
 class StaleServerTest {
   @AutoClose private static EmbeddedServer server;
   @AutoClose private ZooKeeperStorage direct;

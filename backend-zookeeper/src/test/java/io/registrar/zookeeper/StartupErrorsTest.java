@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is refused, and that the refusal says why. */
+@Tag("slow")
 class StartupErrorsTest {
   private static TestingServer server;
   private static CuratorFramework client;
@@ -209,7 +210,6 @@ class StartupErrorsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aBufferThatTheServersDoNotHave() {
     assertThatThrownBy(() -> Registries.open(at("/large"), Map.of("zk_max_buffer", "3000000")))

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who waits for the last renewal of a lease, and who does not. */
+@Tag("slow")
 class SuccessorWaitTest {
   private static final Candidate ANN = new Candidate("ann", "");
   private static final Candidate BOB = new Candidate("bob", "");
@@ -187,7 +188,6 @@ class SuccessorWaitTest {
   }
 
   @Test
-  @Tag("slow")
   void aLeaderBearsSlowAnswersAndNamesTheDisksWhenTheyStop(@TempDir Path work) throws Exception {
     Duration session = Duration.ofSeconds(8);
     try (LeaderElector elector =
@@ -210,7 +210,6 @@ class SuccessorWaitTest {
   }
 
   @Test
-  @Tag("slow")
   void aMoveWaitsForTheLeaseOfTheTargetsCrashedLeader(@TempDir Path work) throws Exception {
     Duration session = Duration.ofSeconds(11);
     nodes.setData(ELECTION, LastRenewal.newValue(session).getBytes(UTF_8), -1);

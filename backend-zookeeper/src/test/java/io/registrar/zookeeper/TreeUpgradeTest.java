@@ -22,10 +22,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of this release, and the next one, which would have one more below the root. */
+@Tag("slow")
 class TreeUpgradeTest {
   private static final int NEXT = 2;
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class InspectCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void watchShowsChanges(@TempDir Path files) throws Exception {
     Path before = files.resolve("before");
     Path after = files.resolve("after");

@@ -18,12 +18,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verbs find the witness of a named registry, and leave those of the others alone. */
+@Tag("slow")
 class NamedWitnessTest {
   private static final RegistryName BLUE = new RegistryName("blue");
 

@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The programs soon find a master whose name is new, or has a new address. */
+@Tag("slow")
 class ChangingNameTest {
   @Test
   void theLaunchersJavaForgetsAnswers(@TempDir Path directory) throws Exception {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class WatchedFilesTest {
   @TempDir private Path directory;
 
   @Test
+  @Tag("slow")
   void aSwappedLinkIsReadThoughNobodyAsksAndAHungDiskHoldsUpNobody() throws Exception {
     Path file = directory.resolve("credentials");
     Files.createSymbolicLink(file, Files.writeString(directory.resolve("1"), "old"));
@@ -58,6 +60,7 @@ class WatchedFilesTest {
 
   /** A new secret is as long as the one that it revokes, and a copy may keep the time. */
   @Test
+  @Tag("slow")
   void eachSignOfAChangeIsEnoughAlone() throws Exception {
     Path steady = Files.createFile(directory.resolve("steady"));
     try (var byTime = watch(steady, "time");

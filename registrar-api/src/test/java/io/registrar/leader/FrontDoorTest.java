@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +120,7 @@ class FrontDoorTest {
   }
 
   @Test
+  @Tag("slow")
   void aStandbyIsInOrderOnlyWhileItCanConfirmItsCopy() throws Exception {
     AtomicBoolean cutOff = new AtomicBoolean();
     StorageSource cuttable =

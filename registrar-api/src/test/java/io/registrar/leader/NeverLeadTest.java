@@ -30,6 +30,7 @@ class NeverLeadTest {
   private final FaultInjectingStorage storage = new FaultInjectingStorage(memory::open);
 
   @Test
+  @Tag("slow")
   void itFollowsThroughAnOutageAndAReopeningWithoutACampaign() throws Exception {
     try (var web = web()) {
       await().atMost(SOON).until(() -> web.health().isInOrder());

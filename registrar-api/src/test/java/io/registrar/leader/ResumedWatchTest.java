@@ -22,6 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A client resumes its watch at another master. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ResumedWatchTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final RecordType<Shard> SHARD = RecordType.json("shard", Shard.class, Shard::id);

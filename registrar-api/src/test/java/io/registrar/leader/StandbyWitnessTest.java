@@ -35,6 +35,7 @@ class StandbyWitnessTest {
 
   @ParameterizedTest
   @EnumSource(names = {"CHANGES", "SHARED"})
+  @Tag("slow")
   void itsWitnessKeepsUpWithAndWithoutAChangeFeed(Capability ability) throws Exception {
     CompletableFuture<Registrar> leads = new CompletableFuture<>();
     Witness witness = Witness.in(work.resolve("m2"), "shared");

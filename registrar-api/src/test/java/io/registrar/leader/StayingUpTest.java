@@ -72,6 +72,7 @@ class StayingUpTest {
   }
 
   @Test
+  @Tag("slow")
   void aTakeoverThatIsSlowButAdvancesIsLeftAlone() throws Exception {
     RecordType<String> quick = RecordType.json("text", String.class, it -> it);
     try (Registrar first =

@@ -109,6 +109,7 @@ class TroublesTest {
   }
 
   @Test
+  @Tag("slow")
   void whileNoMasterCanWriteItsWitnessNoneIsInOrderAndAfterwardsOneLeads() throws Exception {
     try (var first = start("a")) {
       first.awaitLead(LONG);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ProceduresTest {
   private static final long FIRST_SEED = Long.getLong("procedures.seed", 1);
-  private static final int COUNT = Integer.getInteger("procedures.count", ThisRun.cases(40, 400));
+  private static final int COUNT = Integer.getInteger("procedures.count", ThisRun.cases(15, 400));
   private static final int LENGTH = 24;
 
   @TempDir private Path directory;

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +94,7 @@ class MisreadingTest {
   }
 
   @Test
+  @Tag("slow")
   void whatATypeHasWrittenIsNeverNoted() {
     Random random = new Random(1);
     for (int i = 0; i < 20_000; i++) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a view shows is what the next leader reads. */
@@ -56,6 +57,7 @@ class ReadAfterWriteTest {
   }
 
   @Test
+  @Tag("slow")
   void collidingNamesThatAreStoredCanBeReadAndDecidedOn() {
     List<Agent> agents = new ArrayList<>();
     IntStream.range(0, 30).forEach(n -> agents.add(colliding("a" + n, n * 100, 100, "é")));
@@ -67,6 +69,7 @@ class ReadAfterWriteTest {
   }
 
   @Test
+  @Tag("slow")
   void atEachLimitOfTheReaderAValueIsRefusedOrComesBack() {
     List<Object> values = new ArrayList<>();
     values.add(Map.of("n".repeat(60_000), "s".repeat(20_000_001)));

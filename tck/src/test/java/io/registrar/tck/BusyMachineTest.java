@@ -12,6 +12,7 @@ import io.registrar.tck.plain.PlainStorage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** The kit's own tests never count a rule that was not run as passed. */
+@Tag("slow")
 class BusyMachineTest {
   private static final AtomicInteger BUSY_COMMITS = new AtomicInteger();
 

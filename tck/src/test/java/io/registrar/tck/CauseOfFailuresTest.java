@@ -11,11 +11,13 @@ import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A commit that comes late or twice is named as the cause, whichever rule is the first to fail. */
+@Tag("slow")
 class CauseOfFailuresTest {
   /** After every third commit, reapplies the previous one without changing the version. */
   public static class RepeatsACommit extends PlainStorage {

@@ -11,12 +11,14 @@ import io.registrar.tck.plain.MergingPlainStorage;
 import io.registrar.tck.plain.PlainSession;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each edge-case bug of {@link BrokenCorners} is caught by the test for that case. */
+@Tag("slow")
 class CornersTest {
   @ParameterizedTest
   @CsvSource({

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each broken feed and lease is rejected by the one test that names its fault. */
+@Tag("slow")
 class FeedsAndLeasesTest {
   @AutoClose private static PlainServer server;
 
@@ -40,14 +41,12 @@ class FeedsAndLeasesTest {
     "TellsWhatTimedOut, aCommitThatFailsIsNotTold, beside failing commits",
     "TellsWhatTheDiskRefused, whatAFullDiskRefusesIsNotTold, on a full disk delivered"
   })
-  @Tag("slow")
   void aBrokenFeedIsRejected(String broken, String test, String says) throws Exception {
     mustFail(KitOfTheBroken.class, named(BrokenReplays.class, broken), "rule_9_1_" + test, says);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"9_1", "9_5"})
-  @Tag("slow")
   void aFeedMustSurviveItsConnection(String rule) {
     String test = "rule_" + rule + "_aFeedGoesOnAfterACutConnection";
     assertThat(BrokenStoragesTest.run(Cut.class, RemoteFeedProvider.class, test)).isEmpty();

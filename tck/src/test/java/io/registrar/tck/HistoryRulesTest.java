@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.tck.fault.ChildJvm;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HistoryRulesTest {
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
   @Test
+  @Tag("slow")
   void aHistoryTooShortToSayAnythingDoesNotPass() throws Exception {
     List<String> options = List.of("-Dregistrar.tck.historyCalls=0");
     List<String> arguments = List.of(InMemoryTckTest.class.getName(), HistoryRules.NUMBER);

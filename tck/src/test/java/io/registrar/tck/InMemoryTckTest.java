@@ -2,8 +2,10 @@ package io.registrar.tck;
 
 import io.registrar.memory.InMemoryStorageProvider;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The in-memory storage keeps the contract, except for durability. */
+@Tag("slow")
 class InMemoryTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {

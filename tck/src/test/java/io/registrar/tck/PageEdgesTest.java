@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bugs of {@link BrokenPages} would be caught at every common page size. */
+@Tag("slow")
 class PageEdgesTest {
   private static final List<List<StoredRecord>> READS = new ArrayList<>();
 

@@ -19,9 +19,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a backend may implement is called by a rule, or the report says that it is not. */
+@Tag("slow")
 class SpiCoverageTest {
   private static final String SPI = "io.registrar.spi";
   private static final String KIT = "io.registrar.tck";

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,7 @@ class EnsembleTest {
   }
 
   @Test
+  @Tag("slow")
   void aLostDiskRecoversAndVotesAgain() throws Exception {
     try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       StorageSession session = lead(ensemble.member(1));

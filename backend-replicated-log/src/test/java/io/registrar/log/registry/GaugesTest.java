@@ -23,12 +23,14 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member's gauges reflect its actual state. */
 @Timeout(180)
+@Tag("slow")
 class GaugesTest {
   private static final int FRAME_HEADER_BYTES = 32;
   private static final Duration CALL = TestEnsemble.CALL;

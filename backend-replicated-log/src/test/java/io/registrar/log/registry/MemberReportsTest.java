@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator is told of the members before he stops one, and what he tells them. */
 @Timeout(240)
+@Tag("slow")
 class MemberReportsTest {
   private static final Duration CALL = TestEnsemble.CALL;
 
@@ -40,7 +41,6 @@ class MemberReportsTest {
 
   @TempDir private Path root;
 
-  @Tag("slow")
   @Test
   void aDeadVoterIsSilentAndARemovedOneIsNotListed() throws Exception {
     try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {

@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** To whom member 1 hands over when its disk stays behind, if to anybody. */
 @Timeout(240)
+@Tag("slow")
 class SlowDiskSuccessorTest {
   @TempDir private Path root;
 

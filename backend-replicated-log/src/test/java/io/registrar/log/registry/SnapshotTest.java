@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A log whose tail has outgrown the state is cut below a snapshot, and what it held is still there.
  */
 @Timeout(120)
+@Tag("slow")
 class SnapshotTest {
   private static final Duration CALL = TestEnsemble.CALL;
   private static final int RECORDS = 12;
@@ -55,7 +56,6 @@ class SnapshotTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aNewMemberLearnsFromTheSnapshot() throws Exception {
     Pace pace = new Pace(Duration.ofSeconds(2), Duration.ofMillis(200));

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member that has stopped says what to do, and that helps: it is done here to the letter. */
 @Timeout(240)
+@Tag("slow")
 class StoppedMemberTest {
   private static final Duration CALL = TestEnsemble.CALL;
   private static final Pace PACE = new Pace(Duration.ofSeconds(2), Duration.ofMillis(200));
@@ -67,7 +68,6 @@ class StoppedMemberTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void replacedMemberCanRejoin() throws Exception {
     try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE);

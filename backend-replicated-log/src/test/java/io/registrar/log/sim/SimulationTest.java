@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** The protocol core under simulated faults, for as many seeds as CI has time for. */
 class SimulationTest {
-  private static final long SEEDS = Long.getLong("sim.build.seeds", ThisRun.cases(40, 2_000));
+  private static final long SEEDS = Long.getLong("sim.build.seeds", ThisRun.cases(20, 2_000));
   private static final Set<FaultClass> ALL = FaultClass.all();
 
   @Search
@@ -22,8 +22,9 @@ class SimulationTest {
   }
 
   @Test
+  @Search
   void withoutFaultsEverySizeOfEnsembleWorks() {
-    for (long seed = 1; seed <= 30; seed++) {
+    for (long seed = 1; seed <= ThisRun.cases(5, 30); seed++) {
       Result result = Simulation.run(seed, Set.of());
       assertThat(result.violation()).as("seed %d", seed).isEmpty();
     }
@@ -32,7 +33,7 @@ class SimulationTest {
   @Test
   @Search
   void i21TheSameSeedGivesTheSameTrace() {
-    for (long seed = 1; seed <= ThisRun.cases(3, 20); seed++) {
+    for (long seed = 1; seed <= ThisRun.cases(2, 20); seed++) {
       String first = Simulation.run(seed, ALL).hash();
       assertThat(Simulation.run(seed, ALL).hash()).as("seed %d", seed).isEqualTo(first);
     }
@@ -41,7 +42,7 @@ class SimulationTest {
   @Test
   @Search
   void aReplayOfAllDecisionsGivesTheSameTraceAsItsSeed() {
-    for (long seed = 1; seed <= ThisRun.cases(3, 20); seed++) {
+    for (long seed = 1; seed <= ThisRun.cases(2, 20); seed++) {
       Result drawn = Simulation.run(seed, ALL);
       Replay replay =
           Replay.parse(new Replay(seed, ALL, drawn.decisions()).text().lines().toList());

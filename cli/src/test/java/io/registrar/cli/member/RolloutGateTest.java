@@ -6,6 +6,7 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.member.Masters.Answers;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -117,6 +118,7 @@ class RolloutGateTest {
   }
 
   @Test
+  @Tag("slow")
   void waitsUntilItPassesOrTheTimeIsUp() {
     first.to(STATUS, "{'error':'not yet'}").afterwards(STATUS, LEADS);
     second.to(STATUS, "{'error':'not yet'}").afterwards(STATUS, STANDS_BY);

@@ -7,11 +7,13 @@ import io.registrar.cli.member.Masters.Answers;
 import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two leaders or two registries are the first thing that a check says. */
 @Timeout(60)
+@Tag("slow")
 class SplitBrainTest {
   private static final int PROBLEM = ExitStatus.NOT_KEPT.status();
 

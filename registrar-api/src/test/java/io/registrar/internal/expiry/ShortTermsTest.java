@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -63,6 +64,7 @@ class ShortTermsTest {
   }
 
   @Test
+  @Tag("slow")
   void aRecordGoesAfterManyTermsThatAreShorterThanItsRetention() throws Exception {
     long written = System.nanoTime();
     try (Registrar first = lead(options(TYPE))) {

@@ -23,12 +23,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A real writer reports its stalls as the simulation takes for granted. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class StalledLeaderTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration KEPT = Duration.ofSeconds(4);

@@ -7,8 +7,6 @@ import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.fixture.junit.Search;
-import io.registrar.fixture.junit.ThisRun;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.operation.NoteDecision;
 import io.registrar.operation.model.Expected.Verdict;
@@ -35,14 +33,14 @@ import org.junit.jupiter.api.Test;
  * one again, call {@code play} with it.
  */
 class OperationsAgainstModelTest {
-  private static final int SEQUENCES = ThisRun.cases(400, 1_500);
+  private static final int SEQUENCES = 1_500;
   private static final int MANY_SEQUENCES = 10_000;
   private static final int STEPS = 20;
 
   private final Map<String, Set<Verdict>> seen = new TreeMap<>();
 
   @Test
-  @Search
+  @Tag("slow")
   void randomSequencesDoAsTheRulesSay() throws Exception {
     playAll(1, SEQUENCES);
   }

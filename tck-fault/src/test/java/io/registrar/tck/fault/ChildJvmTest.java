@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChildJvmTest {
@@ -109,6 +110,7 @@ class ChildJvmTest {
   }
 
   @Test
+  @Tag("slow")
   void aChildThatIsSilentIsWaitedForUntilItsDeadline() throws Exception {
     try (ChildJvm child = ChildJvm.start(Echo.class, Duration.ofSeconds(3))) {
       child.await("ready");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class SmallDiskTest {
   }
 
   @Test
+  @Tag("slow")
   void isUnmountedThoughAFileIsOpen(@TempDir Path directory) throws Exception {
     SmallDisk disk = SmallDisk.mount(directory, 1 << 20);
     try (var open = Files.newOutputStream(directory.resolve("file"))) {

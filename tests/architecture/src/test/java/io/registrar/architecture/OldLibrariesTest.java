@@ -22,6 +22,7 @@ import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class OldLibrariesTest {
     "ZOOKEEPER, zookeeper zookeeper, zookeeper-3.4.14",
     "JETTY, admin admin, jetty-server-11.0.26"
   })
+  @Tag("slow")
   void theFirstAndTheSecondUseNameWhatIsFoundAndNeeded(Library library, String parts, String jars)
       throws Exception {
     try (URLClassLoader loader = with(jars.split(" "))) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import picocli.CommandLine;
  * the master's reason. The verbs are found in the command, and their limits in its log.
  */
 @Isolated
+@Tag("slow")
 class AnswerLimitsTest {
   /** The arguments of the verbs that need some, and of the forms that send other requests. */
   private static final Map<String, List<String>> FORMS =

@@ -23,6 +23,7 @@ import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class FatJarTest {
   }
 
   @Test
+  @Tag("slow")
   void mariaDbsDriverWithoutItsWaysToLogIn() throws Exception {
     MySqlServer server = MySqlServer.shared(MySqlServer.Flavour.MARIADB);
     String database = server.createDatabase();

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -70,6 +71,7 @@ class ReleasedCopiesTest {
   /** The witness of the first names the copy, that of the second still the original. */
   @ParameterizedTest
   @MethodSource("restoredStores")
+  @Tag("slow")
   void aRestoredRegistryIsLed(Release release, String store) throws Exception {
     release.unpack(store, home);
     new OpenedRegistry(release, RESTORED_EPOCH, release.records()).check("leveldb", home, Map.of());
@@ -103,6 +105,7 @@ class ReleasedCopiesTest {
   /** With the witness that the move wrote, of a master that saw it, and of one that was down. */
   @ParameterizedTest
   @MethodSource("witnessesOfAMove")
+  @Tag("slow")
   void theTargetOfAMoveIsLed(Release release, String witness) throws Exception {
     Path target = release.unpack("moved", home).resolve("target");
     release.unpack("leveldb-native", home.resolve("down"));

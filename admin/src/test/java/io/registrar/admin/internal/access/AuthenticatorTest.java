@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,6 +154,7 @@ class AuthenticatorTest {
   }
 
   @Test
+  @Tag("slow")
   void inventedNamesShareOneLimit() throws IOException {
     open("alice reader " + HASH, "bob reader certificate");
     assertThat(IntStream.range(0, 40).mapToObj(n -> login(n + ":guess")))

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class ConnectionMonitorTest {
   }
 
   @Test
+  @Tag("slow")
   void twoVotersThatNobodyCanDialMissOnlyEachOther() throws Exception {
     Deadline deadline = Deadline.after(Duration.ofMinutes(2));
     LogNode one = open(1, listed(1));

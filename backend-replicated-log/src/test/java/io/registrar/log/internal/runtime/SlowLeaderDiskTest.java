@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class SlowLeaderDiskTest implements WatchedStore.Watch {
   /** The rule: whatever was acknowledged can be read at the leader, then and after a restart. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
+  @Tag("slow")
   void commitsReadsAndSnapshotsGoOnWhileTheDiskHangs(long seed) throws Exception {
     Random random = new Random(seed);
     for (int step = 0; step < 150; step++) {

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -64,6 +65,7 @@ class DamageTest {
   }
 
   @Test
+  @Tag("slow")
   void aChangedByteIsNoticedWhereverItIsOrChangesNothing() throws IOException {
     fill();
     int noticed = 0;

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the store needs of direct memory depends on neither a backlog nor the size of an entry. */
+@Tag("slow")
 class DirectMemoryTest {
   private static final int ENTRIES = 6;
   private static final int ENTRY_BYTES = 3 << 20;

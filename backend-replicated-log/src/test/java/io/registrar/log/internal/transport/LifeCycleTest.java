@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A network that is closed leaves nothing behind. */
@@ -33,6 +34,7 @@ class LifeCycleTest {
 
   /** The close may come at any point of a connection attempt. */
   @Test
+  @Tag("slow")
   void closingWhileItDialsDoesNotFail() throws IOException {
     try (TestPeer two = TestPeer.start(2)) {
       for (int i = 0; i < 300; i++) {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Encoded packets round-trip, and malformed ones are rejected. */
@@ -58,6 +59,7 @@ class NetworkCodecTest {
   }
 
   @Test
+  @Tag("slow")
   void noBytesMakeAReaderFailInAnotherWay() {
     Random random = new Random(7);
     byte[] good = HelloCodec.write(hello(Map.of(new MemberId(3), TestPeer.loopback(3))));

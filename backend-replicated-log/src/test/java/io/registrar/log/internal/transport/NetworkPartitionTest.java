@@ -11,9 +11,11 @@ import io.registrar.tck.fault.Direction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests connections that stay open but carry too little data, or none. */
+@Tag("slow")
 class NetworkPartitionTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final int MEBIBYTE = 1 << 20;

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each check of a handshake alone: the other side is a plain TLS socket that has no objection. */
+@Tag("slow")
 class TlsTransportTest {
   private static final Optional<MemberId> SECOND = Optional.of(new MemberId(2));
   private static final Map<String, Issued> SHOWN = new HashMap<>();
@@ -98,7 +99,6 @@ class TlsTransportTest {
   }
 
   @Test
-  @Tag("slow")
   void connectionsOfBothDirectionsEndWithTheirAuthority() throws Exception {
     Path authority = Files.copy(own.authority(), directory.resolve("replaced"));
     Transport changing =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class EnduranceTest {
   private static final long FROM = Long.getLong("endurance.from", 1);
-  private static final long SEEDS = Long.getLong("endurance.seeds", ThisRun.cases(10, 150));
+  private static final long SEEDS = Long.getLong("endurance.seeds", ThisRun.cases(3, 150));
 
   @Test
   @Search

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * replicas that have learned different entries at one position. The same commands make the true
  * protocol lose nothing.
  */
+@Tag("slow")
 class MesosRulesTest {
   private static final Path SCENARIOS = Path.of("src/test/resources/mesos-rules");
   private static final Path MUTANTS = Path.of("src/test/resources/mutants");
@@ -53,7 +54,6 @@ class MesosRulesTest {
   /** What a seed has found, shrunk. */
   @ParameterizedTest
   @MethodSource("replays")
-  @Tag("slow")
   void losesAChosenValueInTheSimulatorToo(Path file) throws IOException {
     String replay = Files.readString(file, StandardCharsets.UTF_8);
     assertThat(MutantSearch.replay(mutantOf(file, ".replay"), replay))

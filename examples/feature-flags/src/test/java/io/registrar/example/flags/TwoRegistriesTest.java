@@ -26,6 +26,7 @@ class TwoRegistriesTest {
   }
 
   @Test
+  @Tag("slow")
   void onTheLog() throws Exception {
     bothLead("replicated_log", freePort(), freePort());
   }

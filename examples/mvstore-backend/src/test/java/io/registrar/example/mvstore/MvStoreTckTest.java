@@ -1,13 +1,13 @@
 package io.registrar.example.mvstore;
 
-import io.registrar.fixture.junit.KitInParts;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
-@KitInParts
+@Tag("slow")
 class MvStoreTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {

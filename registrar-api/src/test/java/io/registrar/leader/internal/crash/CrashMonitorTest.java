@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
@@ -89,6 +90,7 @@ class CrashMonitorTest implements Election {
   @ParameterizedTest
   @NullSource
   @ValueSource(strings = "bob")
+  @Tag("slow")
   void aCopiedRecordCountsOnlyOnceItsWriterIsElectedHere(@Nullable String leader) throws Exception {
     elected = Optional.ofNullable(leader).map(id -> new Candidate(id, ""));
     publish();

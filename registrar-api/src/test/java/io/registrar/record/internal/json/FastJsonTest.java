@@ -16,11 +16,13 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Differential fuzzing: whatever the fast path does not decline, it does exactly as Jackson. */
+@Tag("slow")
 class FastJsonTest {
   private static final long SEED = Long.getLong("registrar.fuzz.seed", 1);
   private static final int VALUES = Integer.getInteger("registrar.fuzz.values", 250);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,6 +27,7 @@ class EntryTreeTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 32, 33, 1024, 1025, 33_000})
+  @Tag("slow")
   void randomChangesGiveWhatAMapGivesAndLeaveOldVersionsAlone(int loaded) {
     while (model.size() < loaded) {
       model.computeIfAbsent(randomId(), EntryTreeTest::entry);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +129,7 @@ class FleetJournalTest {
   }
 
   @Test
+  @Tag("slow")
   void memoryDoesNotGrowWithRequests() throws Exception {
     try (ChildJvm small =
         ChildJvm.start(

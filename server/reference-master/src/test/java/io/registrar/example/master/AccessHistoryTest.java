@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may log in is a decision, and in the history when the credentials file has changed. */
+@Tag("slow")
 class AccessHistoryTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -50,7 +51,6 @@ class AccessHistoryTest {
   }
 
   /** A master that led then has noted the change; the next one, which has seen it too, does not. */
-  @Tag("slow")
   @Test
   void unchangedLoginsAreNotRecordedAgain() throws Exception {
     try (RunningMaster first = start();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The program in a process of its own. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class MainTest {
   @TempDir private Path directory;
 
@@ -47,7 +48,6 @@ class MainTest {
   }
 
   @Test
-  @Tag("slow")
   void onSighupItReadsItsFilesAgainAndGoesOn() throws Exception {
     Path flags = Files.writeString(directory.resolve("flags"), "log_level=warn\n");
     Path credentials = directory.resolve("credentials");
@@ -97,7 +97,6 @@ class MainTest {
   }
 
   @Test
-  @Tag("slow")
   void aCrowdOfConnectionsLeavesDescriptorsForTheStorage() throws Exception {
     ProcessBuilder builder =
         command("--registry=replicated_log", "--port=0", "--work_dir=" + directory.resolve("work"));

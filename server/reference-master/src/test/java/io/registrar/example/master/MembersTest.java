@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members over HTTP, on a storage that has some and on one that has none. */
+@Tag("slow")
 class MembersTest {
   private static final StorageCatalog WITH_MEMBERS = StorageCatalog.of(List.of(new Provider()));
 

@@ -10,12 +10,14 @@ import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A master that moves its own registry, and what it says afterwards. */
 @Timeout(120)
+@Tag("slow")
 class MoveTest {
   @TempDir private Path directory;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SetAsideTest {
   /** An agent as some other program may have written it. */
   private record Foreign(String id, String state) {}
@@ -51,7 +52,6 @@ class SetAsideTest {
   }
 
   @Test
-  @Tag("slow")
   void aMasterThatTakesRepairsStaysUpForOne() throws Exception {
     writeForeign("a1");
     try (RunningMaster master = start("--allow_repairs=true")) {

@@ -9,12 +9,14 @@ import io.registrar.snapshot.SnapshotReader;
 import io.registrar.spi.StorageCatalog;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code /snapshot}: the leader and its standby give the same whole registry. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class SnapshotEndpointTest {
   @Test
   void leaderAndStandbySendTheSameWholeRegistry(@TempDir Path directory) throws Exception {

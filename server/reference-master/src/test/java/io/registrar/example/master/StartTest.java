@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class StartTest {
   }
 
   @Test
+  @Tag("slow")
   void aDirectoryInUseIsRefusedNamingTheProcess() throws Exception {
     try (RunningMaster first = start(directory)) {
       assertThat(first.get("/health/ready").status()).isEqualTo(200);

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** TLS on the HTTP port, with the certificates that the documentation makes. */
 @Timeout(240)
+@Tag("slow")
 class TlsTest {
   @TempDir private static Path directory;
   private static ManualCertificates certificates;
@@ -56,7 +57,6 @@ class TlsTest {
     certificates = ManualCertificates.make(directory);
   }
 
-  @Tag("slow")
   @Test
   void anAgentLogsInByItsCertificateAndIsRefusedAtTheLog() throws Exception {
     int port = FreePorts.next();
@@ -120,7 +120,6 @@ class TlsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void replacedFilesHoldOnAnOpenConnection() throws Exception {
     Path own = Files.writeString(work.resolve("own.pem"), both("master-1"));

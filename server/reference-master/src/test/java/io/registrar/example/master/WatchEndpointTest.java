@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code /watch}, at a leader and at a standby. */
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class WatchEndpointTest {
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
@@ -128,7 +129,6 @@ class WatchEndpointTest {
     assertThat(back.get(0)).contains("'wentBack':true");
   }
 
-  @Tag("slow")
   @Test
   void aPositionAheadWentBackOnlyIfTheMasterIsCurrent() throws Exception {
     ElectingProvider storage = new ElectingProvider();
@@ -171,7 +171,6 @@ class WatchEndpointTest {
   }
 
   @Test
-  @Tag("slow")
   void clientsThatDoNotReadDelayNeitherCommitsNorShutdownAndAreLimited() throws Exception {
     RunningMaster master = keep(RunningMaster.inMemory());
     keep(new WatchClient(master, ""));
@@ -192,7 +191,6 @@ class WatchEndpointTest {
   }
 
   @Test
-  @Tag("slow")
   void aStreamEndsWhenItsLoginIsRevoked(@TempDir Path directory) throws Exception {
     Keys keys = Keys.ofEachRole(directory.resolve("credentials"));
     String[] flags = {"--registry=in_memory", keys.flag(), "--authenticate_http_readonly=true"};

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Programs that start in a directory whose name their locale cannot read. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class GarbledDirectoryTest {
   /** In bytes, for a shell's printf, since this JVM may lack the locale too. */
   private static final String BUERO = "B\\303\\274ro";

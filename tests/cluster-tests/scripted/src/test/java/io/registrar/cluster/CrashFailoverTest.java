@@ -167,6 +167,7 @@ class CrashFailoverTest {
   }
 
   @Test
+  @Tag("slow")
   void aPortInUseStopsTheStart() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String address = "127.0.0.1:" + taken.getLocalPort();

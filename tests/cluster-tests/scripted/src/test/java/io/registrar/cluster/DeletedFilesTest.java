@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A master whose files are deleted under it says so, and keeps its records in memory. */
+@Tag("slow")
 class DeletedFilesTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

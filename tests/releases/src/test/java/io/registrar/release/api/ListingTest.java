@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class ListingTest {
   @TempDir private Path directory;
 
   @Test
+  @Tag("slow")
   void tellsChangesThatBreakFromThoseThatFit() throws Exception {
     List<String> changes =
         Files.readAllLines(Path.of(ListingTest.class.getResource("/api-changes.txt").toURI()))

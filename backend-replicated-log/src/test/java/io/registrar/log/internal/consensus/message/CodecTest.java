@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -178,6 +179,7 @@ class CodecTest {
 
   /** Any other exception, or memory without end, would let a stranger end a replica. */
   @Test
+  @Tag("slow")
   void hostileBytesAreReadOrRefusedAndNothingElse() {
     SplittableRandom random = new SplittableRandom(7);
     List<byte[]> frames =

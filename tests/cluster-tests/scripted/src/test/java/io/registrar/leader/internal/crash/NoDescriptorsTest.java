@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader that is out of file descriptors must not look dead. */
+@Tag("slow")
 public class NoDescriptorsTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
