@@ -90,7 +90,7 @@ final class SlowParts implements Runnable {
         + " catches up so slowly that it holds back the log of member "
         + self.value()
         + ", and must begin again from a snapshot if it falls further behind; check its disk, and"
-        + " that its link carries twice the writes";
+        + " that its link carries three times the writes";
   }
 
   private String distant(MemberId peer, Duration roundTrip) {
