@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One attempt to take the lease, on a thread of its own. A write cannot be called back, so it may
  * outlast the campaign that began it: the next one collects the result. A lease that nobody
- * collects is released. Thread-safe.
+ * collects is released (rule 4 of {@link LeaseElection}). Thread-safe.
  */
 final class LeaseBid {
   /** Longer than the gap between two rounds of a candidate that goes on. */
@@ -22,8 +22,16 @@ final class LeaseBid {
   private final Write write;
   private final CountDownLatch answered = new CountDownLatch(1);
   private final CountDownLatch collected = new CountDownLatch(1);
+
+  /**
+   * Set by whoever gets the result: a campaign, or else the bid's thread, which releases it. So no
+   * lease is both handed out and released here (rule 4).
+   */
   private final AtomicBoolean owned = new AtomicBoolean();
+
+  /** Empty until the write has ended, and if it has lost or failed. */
   private volatile Optional<LeaseLeadership> won = Optional.empty();
+
   private volatile @Nullable StorageException failure;
 
   /** Takes the lease; empty if another was faster. */

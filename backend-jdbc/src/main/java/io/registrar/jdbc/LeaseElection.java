@@ -18,7 +18,45 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jdbi.v3.core.Handle;
 
-/** A lease election in which candidates poll. Thread-safe. */
+/**
+ * A lease election in which candidates poll. Thread-safe.
+ *
+ * <p>At most one candidate believes that it holds the lease. A standby takes it when it has expired
+ * (rule 1), and before that only by rules 5 and 6:
+ *
+ * <ol>
+ *   <li>The lease is one row ({@link LeaseTable}), with a term and an end by the server's clock. A
+ *       bid is one conditional write, which raises the term and sets the end one period ahead. It
+ *       succeeds only if the lease has expired, or still has the end that the bid names under rule
+ *       5 or 6. So each term has one winner.
+ *   <li>A renewal sets the end one period ahead, but only while the row has the holder's term and
+ *       has not expired. So none succeeds after another's bid has.
+ *   <li>The holder ({@link LeaseLeadership}) believes for nine tenths of a period from when it sent
+ *       its last successful bid or renewal, which is before the server timed it. So its belief ends
+ *       before the row expires, whatever any thread waits for. An ended belief never resumes.
+ *   <li>A holder releases only its own term, and only after its belief has ended. A lease that no
+ *       campaign collects is released too ({@link LeaseBid}).
+ *   <li>A candidate may replace an unexpired lease that has its own id and address, if nobody uses
+ *       it: this process has stopped believing in that term, or a bid has failed and may have won
+ *       it unnoticed.
+ *   <li>A candidate may replace a lease whose end it has seen unchanged for ten of its own periods
+ *       ({@link LeaseMonitor}), as after the server's clock was set back. The write that set this
+ *       end was sent before it was seen, so the belief has ended by rule 3, provided that the
+ *       holder's period is at most ten times the candidate's. Up to thirty times, a holder is safe
+ *       only while its renewals arrive on time.
+ * </ol>
+ *
+ * <p>No master's time of day matters. Rules 3 and 6 assume that the holder's monotonic clock loses
+ * at most a tenth against the server's clock and the candidate's monotonic one. That fails if the
+ * server's clock jumps ahead, or the holder's stands still while its machine is suspended. The
+ * rules also assume that the row never goes back to an earlier value, as it may in a restore or a
+ * failover of the database, and that no two processes share both id and address.
+ *
+ * <p>There is one exception: {@link #depose} ends the lease of a leader that is taken for dead,
+ * unless it renews within the notice. Fencing alone protects the records then, whenever an
+ * assumption fails, and while an elector on a busy machine goes on leading as it tries to regain an
+ * ended lease ({@code ElectionLease}).
+ */
 final class LeaseElection implements Election, JdbcStorage.Resource {
   static final Duration POLL_INTERVAL = PollIntervals.DEFAULT.lease();
 
@@ -31,11 +69,17 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
   private final LeaseTable leases;
   private final TakeoverCheck check;
   private final PollAlarm alarm = new PollAlarm();
+
+  /** By candidate, the bid that no campaign has tried to collect yet. It may be under way. */
   private final Map<Candidate, LeaseBid> bids = new ConcurrentHashMap<>();
 
-  /** How many bids in a row had no reply; such a candidate may hold the lease without knowing. */
+  /**
+   * By candidate, how many bids have failed since its last win. A failed bid for a free lease
+   * restarts the count at 1. Such a candidate may hold the lease without knowing (rule 5).
+   */
   private final Map<Candidate, Integer> unanswered = new ConcurrentHashMap<>();
 
+  /** The last lease that any candidate has won here, kept after its end for rule 5. */
   private volatile Optional<LeaseLeadership> lastWon = Optional.empty();
 
   LeaseElection(JdbcStorage storage) {
@@ -95,7 +139,10 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
         bids.computeIfAbsent(candidate, it -> LeaseBid.start(thread, () -> take(it, held))));
   }
 
-  /** Whether the lease is the candidate's own, and unused. Another process may share its name. */
+  /**
+   * Whether the lease is the candidate's own, and unused (rule 5). The name alone does not show
+   * that, because another process may share it.
+   */
   private boolean isLeftOver(LeaseTable.Held held, Candidate candidate) {
     int lost = unanswered.getOrDefault(candidate, 0);
     return held.holder().equals(candidate)
@@ -106,7 +153,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
 
   private Optional<LeaseLeadership> take(Candidate candidate, Optional<LeaseTable.Held> held)
       throws StorageException {
-    // Taken before the request, so the lease cannot have started earlier.
+    // Taken before the request (rule 3).
     long asked = System.nanoTime();
     // A lease that is won later would run out before an equally slow renewal.
     Deadline deadline = Deadline.after(lease.dividedBy(2));

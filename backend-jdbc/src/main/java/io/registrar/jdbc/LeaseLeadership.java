@@ -15,14 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A held lease, renewed by a dedicated thread three times per lease period. Validity does not rely
- * on that thread: it is computed from the send time of the last successful renewal.
+ * A held lease, renewed by a dedicated thread three times per lease period. The numbered rules are
+ * those of {@link LeaseElection}.
  */
 final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   private static final Logger LOG = LoggerFactory.getLogger(LeaseLeadership.class);
   static final Duration RESIGN = Duration.ofSeconds(5);
 
-  /** The lease expires earlier here than in the database, in case our clock runs slow. */
+  /** The lease expires earlier here than in the database, in case our clock runs slow (rule 3). */
   private static final int OWN_PERCENT = 90;
 
   /** Of a lease: two such writes fit into it, and after a silent one there is time for another. */
@@ -36,9 +36,20 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   private final Duration lease;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
+
+  /**
+   * When the belief ends unless it is renewed, by {@link System#nanoTime} (rule 3). The lock guards
+   * this field and the three below.
+   */
   private long validUntil;
+
+  /** Never becomes false again (rule 3). It may lag behind the clock, so ask {@link #holds}. */
   private boolean ended;
+
+  /** Whether {@link #resign} has been called, so that the release is tried only once. */
   private boolean resigned;
+
+  /** Whether {@link #renewNow} has asked for a renewal that has not begun yet. */
   private boolean hurried;
 
   /**
@@ -115,7 +126,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     Duration pause = lease.dividedBy(3);
     try {
       while (awaitRenewal(sent + pause.toNanos())) {
-        sent = System.nanoTime();
+        sent = System.nanoTime(); // before the request (rule 3)
         pause = renew(sent) ? lease.dividedBy(3) : lease.dividedBy(20);
       }
     } catch (InterruptedException e) {
@@ -163,7 +174,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   private void extend(long sent) {
     lock.lock();
     try {
-      // An expired lease stays expired, because a caller may already have seen it end.
+      // An expired lease stays expired, because a caller may already have seen it end (rule 3).
       if (holds()) {
         validUntil = validFrom(sent);
       }
@@ -199,7 +210,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
         return;
       }
       resigned = true;
-      ended = true;
+      ended = true; // before the release (rule 4)
       changed.signalAll();
     } finally {
       lock.unlock();

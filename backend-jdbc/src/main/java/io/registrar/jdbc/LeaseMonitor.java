@@ -6,21 +6,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects an abandoned lease that does not expire because the database's clock was set back.
- * Leaders renew three times per lease period, and their period may be longer than ours.
+ * Detects an abandoned lease that does not expire because the database's clock was set back: rule 6
+ * of {@link LeaseElection}.
  *
  * <p>May be used by any thread.
  */
 final class LeaseMonitor {
-  /**
-   * In our own lease periods: a leader whose lease is up to thirty times as long renews in time.
-   */
+  /** In our own lease periods. A leader renews three times in each of its own (rule 6). */
   private static final int ABANDONED_AFTER_LEASES = 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaseMonitor.class);
 
   private final Duration timeout;
+
+  /**
+   * The last end that was asked about, as the server writes it; empty at first. Guarded by this.
+   */
   private String seen = "";
+
+  /**
+   * When the lease counts as abandoned if it still ends at {@link #seen} (rule 6). Guarded by this.
+   */
   private Deadline renewal = Deadline.after(Duration.ZERO);
 
   /**

@@ -14,7 +14,10 @@ import java.util.UUID;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
-/** One registry's lease, under the database's clock: masters' clocks are never compared. */
+/**
+ * One registry's lease, under the database's clock. The numbered rules are those of {@link
+ * LeaseElection}.
+ */
 final class LeaseTable {
   private final Dialect dialect;
   private final String name;
@@ -50,12 +53,14 @@ final class LeaseTable {
                 row.getString("lease_end")));
   }
 
-  /** Whether the lease lasts only because the server's clock was set back. */
+  /** Whether the lease has gone unrenewed for so long that it may be replaced (rule 6). */
   boolean isAbandoned(Held held) {
     return monitor.isAbandoned(held.end());
   }
 
-  /** Takes the lease if it is free, or still the one to be replaced. Returns the new term. */
+  /**
+   * Takes the lease if it is free, or still the one to be replaced (rule 1). Returns the new term.
+   */
   OptionalLong take(Handle handle, Candidate candidate, Optional<Held> replaced) {
     Query win =
         query(handle, Sql.WIN_LEASE)
@@ -66,7 +71,7 @@ final class LeaseTable {
     return SqlScripts.row(win, row -> OptionalLong.of(row.getLong(1))).orElse(OptionalLong.empty());
   }
 
-  /** Extends the lease to one period from now; false if it was lost. */
+  /** Extends the lease to one period from now; false if it was lost (rule 2). */
   boolean renew(Handle handle, long term) {
     return handle
             .createUpdate(dialect.sql(Sql.RENEW_LEASE))
@@ -77,7 +82,7 @@ final class LeaseTable {
         == 1;
   }
 
-  /** Releases the lease, so that the next candidate wins. */
+  /** Releases the lease, so that the next candidate wins (rule 4). */
   int release(Handle handle, long term) {
     return handle
         .createUpdate(dialect.sql(Sql.RELEASE_LEASE))
@@ -86,7 +91,7 @@ final class LeaseTable {
         .execute();
   }
 
-  /** Ends another's lease; false if it has changed since it was read. */
+  /** Ends another's lease, as the rules' exception; false if it has changed since it was read. */
   boolean endUnrenewed(Handle handle, Held seen) {
     return handle
             .createUpdate(dialect.sql(Sql.END_UNRENEWED_LEASE))

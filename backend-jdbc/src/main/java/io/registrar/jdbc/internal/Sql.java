@@ -4,7 +4,8 @@ package io.registrar.jdbc.internal;
  * The statements of a dialect, with Jdbi's named parameters; {@code :name} is the registry's. Each
  * may consist of several. Writes are atomic and durable, reads see all earlier writes or fail, and
  * the server never waits for its client while it holds a lock. <i>The head</i> means the columns of
- * {@link HeadRow#of}. Leases go by the server's clock.
+ * {@link HeadRow#of}. Leases go by the server's clock; the numbered rules are those of {@code
+ * LeaseElection}.
  */
 public enum Sql {
   /** Gives the head, if there is one, once it is durable: see {@link HeadRow#durable}. */
@@ -29,11 +30,17 @@ public enum Sql {
   NEXT_EPOCH,
   /** Gives an unexpired lease: {@code term}, {@code holder}, {@code address}, {@code lease_end}. */
   READ_LEASE,
-  /** If the lease has expired or ends at {@code :abandoned}, takes it and gives the new term. */
+  /**
+   * If the lease has expired or ends at {@code :abandoned}, takes it and gives the new term (rule
+   * 1).
+   */
   WIN_LEASE,
-  /** Updates one row if {@code :term} has not expired: it then ends {@code :millis} from now. */
+  /**
+   * Updates one row if {@code :term} has not expired: it then ends {@code :millis} from now (rule
+   * 2).
+   */
   RENEW_LEASE,
-  /** Has {@code :term} expire. */
+  /** Has {@code :term} expire (rule 4). */
   RELEASE_LEASE,
   /** Updates one row if {@code :term} still ends at {@code :seen}: it has then expired. */
   END_UNRENEWED_LEASE,
