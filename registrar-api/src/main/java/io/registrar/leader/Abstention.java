@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls for the leader while this master stays out of the election, to notice if there is none or
- * the storage must be reopened. Used by the elector's thread.
+ * Polls for the leader while this master stays out of the election (reasons 1 and 2 of {@link
+ * Candidacy}), to notice if there is none or the storage must be reopened. Used by the elector's
+ * thread.
  */
 final class Abstention {
   private static final Logger LOG = LoggerFactory.getLogger(Abstention.class);
@@ -37,6 +38,11 @@ final class Abstention {
   private final StepDownSignal stepDownSignal;
   private final DeduplicatedWarning outage = new DeduplicatedWarning(LOG);
   private final DeduplicatedWarning vacancy = new DeduplicatedWarning(LOG);
+
+  /**
+   * When to warn that nobody leads. Empty while the polls find a leader, and always if this master
+   * may lead. Only the elector's thread writes it.
+   */
   private volatile Optional<Deadline> vacant = Optional.empty();
 
   Abstention(ElectorState state, StepDownSignal stepDownSignal) {

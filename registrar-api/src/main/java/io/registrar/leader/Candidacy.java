@@ -20,6 +20,50 @@ import org.slf4j.LoggerFactory;
 /**
  * Campaigns until this master is elected or stands down. An unreachable election is not fatal: a
  * standby waits for its storage to recover.
+ *
+ * <p>These are all the reasons why a standby does not campaign. They are checked between rounds, so
+ * none but the last ends a round that is under way.
+ *
+ * <ol>
+ *   <li><b>It never leads.</b> The embedder decides that with {@link ElectorBuilder#neverLead}, for
+ *       the elector's whole life.
+ *   <li><b>A task's run has outlasted its term</b> ({@link Standing#staysOut}). {@link LateRuns}
+ *       decides. It ends when the run returns; if that takes too long, the elector ends.
+ *   <li><b>It would fence the others and then fail</b> ({@link Standing#mayCampaign} is false): it
+ *       cannot read a record and is set to await a repair, or cannot write a witness that has
+ *       worked before. {@link Standing} decides, from what the standby's checks report. It ends
+ *       when the records are read, or the witness is written. It does not apply while a repair is
+ *       asked for, which needs the lease, or in an outage, because only a campaign finds out that
+ *       the storage must be reopened.
+ *   <li><b>Its takeover would probably fail</b> ({@link Standing#yields}): a call is blocked, a
+ *       file is deleted, the registry is refused or the witness is unwritable. {@link HoldBack}
+ *       decides, once this candidacy has seen another master lead. It ends with the trouble, or 5 s
+ *       after a leader was last seen; the master then leads, or reports why it cannot.
+ *   <li><b>The leader may regain its lease</b>: this machine is so busy that a leader would try for
+ *       a second or more, and the election is a {@code Succession} that knows of no resignation.
+ *       {@link HoldBack} decides. It ends after half to all of that time, counted from when a
+ *       leader was last seen, or else from the candidacy's start.
+ *   <li><b>It has no copy of the records.</b> {@link #campaign} first waits briefly for the first
+ *       check of the storage, and then at most 10 s for a copy.
+ *   <li><b>It has just resigned.</b> {@link #yieldToOthers} waits until another leads, for ten
+ *       seconds at most.
+ *   <li><b>It pauses.</b> {@link ElectorLoop} waits for its {@link Backoff} after a term or a
+ *       failed attempt, unless it follows a move. {@link #campaign} waits half a second after the
+ *       election was unreachable.
+ *   <li><b>It has not got that far.</b> {@link ElectorLoop} first needs this master's address, an
+ *       open storage, and the return of the listener's {@code standBy}.
+ *   <li><b>The registry has moved away</b> ({@link Standing#move}). {@link #awaitChance} then ends
+ *       the candidacy with the refusal that names the target.
+ *   <li><b>The elector stands down</b> ({@link StepDownSignal}), which is final.
+ * </ol>
+ *
+ * <p>So {@code staysOut} is a ban without exceptions, a false {@code mayCampaign} is a ban that an
+ * outage or a repair lifts, and {@code yields} only gives the others a head start. With a {@link
+ * Trouble} that is not listed here, a standby campaigns, and either leads or says why it cannot.
+ *
+ * <p>Reasons 4 to 7 need an election. The first round after this master's own move ({@link
+ * #campaignNow}) skips reasons 3 to 6. Within a round, an election may hold a candidate back for
+ * reasons of its own, as SQL's {@code TakeoverCheck} does.
  */
 final class Candidacy {
   private static final Logger LOG = LoggerFactory.getLogger(Candidacy.class);
@@ -43,9 +87,16 @@ final class Candidacy {
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private final DeduplicatedWarning fault = new DeduplicatedWarning(LOG);
 
-  // A thread that keeps failing is started less and less often, or its stacks would flood the log.
+  /**
+   * The least time from the last restart to the next. A thread that keeps failing is started less
+   * and less often, or its stacks would flood the log.
+   */
   private Duration restartPause = RESTART_PAUSE;
+
+  /** A restart before this moment doubles the pause; a later one resets it. */
   private Deadline failsAgain = Deadline.after(Duration.ZERO);
+
+  /** No thread is restarted before this moment. */
   private Deadline restartAllowed = Deadline.after(Duration.ZERO);
 
   Candidacy(
@@ -61,7 +112,7 @@ final class Candidacy {
     state.addedWarnings.add(abstention::warning);
   }
 
-  /** After a handover, gives other masters time to take over. */
+  /** After a handover, gives other masters time to take over (reason 7). */
   void yieldToOthers() throws InterruptedException {
     long began = System.nanoTime();
     while (!anotherLeads() && System.nanoTime() - began < YIELDS_NANOS) {
@@ -134,7 +185,7 @@ final class Candidacy {
     }
   }
 
-  /** Waits while this master stays out, or a takeover would only fence the others and fail. */
+  /** Waits while reason 1, 2 or 3 applies, and throws for reasons 10 and 11. */
   void awaitChance() throws StorageException, UnfitRegistryException, InterruptedException {
     while (true) {
       Standing now = restartThreads();
@@ -152,7 +203,7 @@ final class Candidacy {
   private void awaitTurn(HoldBack holdBack)
       throws StorageException, UnfitRegistryException, InterruptedException {
     awaitChance();
-    while (holdBack.applies(System.nanoTime())) {
+    while (holdBack.applies(System.nanoTime())) { // reasons 4 and 5
       if (anotherLeads()) {
         holdBack.anotherLeads(System.nanoTime());
       }

@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides whether a standby leaves the election to a better candidate. It waits only a few seconds
- * while nobody leads. An instance serves one candidacy, and is not thread-safe.
+ * Decides whether a standby leaves the election to a better candidate: reasons 4 and 5 of {@link
+ * Candidacy}. An instance serves one candidacy, and is not thread-safe.
  */
 final class HoldBack {
   private static final Duration BUSY = Duration.ofSeconds(1);
@@ -21,7 +21,14 @@ final class HoldBack {
   private final PauseDetector pauseDetector;
   private final Duration patience;
   private final double share = ThreadLocalRandom.current().nextDouble(0.5, 1);
+
+  /**
+   * When another master was last seen to lead, or else when this was made, by {@link
+   * System#nanoTime}.
+   */
   private long quietSince;
+
+  /** Whether this candidacy has ever seen another master lead. Reason 4 applies only then. */
   private boolean sawLeader;
 
   HoldBack(

@@ -62,11 +62,9 @@ public record Standing(
   }
 
   /**
-   * A standby stays out of the election while an unreadable record or an unwritable witness would
-   * make it fence the others and then fail; both troubles can pass. With any other trouble it
-   * campaigns, and either leads or ends and says why. A witness that has never worked counts as a
-   * wrong setting, which will not pass. During an outage the standby always campaigns, because only
-   * a campaign finds out that the storage must be reopened.
+   * Whether it stands by, and reason 3 of {@code Candidacy} does not apply; the caller allows for a
+   * repair. That class lists all reasons not to campaign. The two troubles here can pass, whereas a
+   * witness that has never worked counts as a wrong setting, which will not.
    */
   public boolean mayCampaign() {
     boolean wouldFail =
@@ -75,12 +73,12 @@ public record Standing(
     return phase == Phase.STANDING_BY && (!wouldFail || has(Kind.OUTAGE));
   }
 
-  /** Whether it must not lead now, not even in an outage or for a repair. */
+  /** Whether it must not lead now: reason 2 of {@code Candidacy}. */
   public boolean staysOut() {
     return has(Kind.LATE_RUN);
   }
 
-  /** Whether it gives other masters the first chance in an election. */
+  /** Whether it gives other masters the first chance: reason 4 of {@code Candidacy}. */
   public boolean yields() {
     return first(kind -> kind.has(Effect.SPOILS_TAKEOVER)).isPresent();
   }

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What takes a master out of order. <b>A master is in order exactly when it has none of these.</b>
- * A leader then answers its callers, and a standby could take over now.
+ * A leader then answers its callers, and a standby could take over now. {@code Candidacy} lists the
+ * troubles that keep a standby from campaigning.
  *
  * @param detail completes the words of its kind
  * @param cause what was thrown, if anything
@@ -18,7 +19,7 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
   enum Effect {
     /** Current reads fail. */
     STOPS_READS,
-    /** The takeover would fail, so other masters get the first chance. */
+    /** The takeover would fail, so others go first: reason 4 of {@code Candidacy}. */
     SPOILS_TAKEOVER,
     /** Watches get no changes. */
     STALLS_COPY
