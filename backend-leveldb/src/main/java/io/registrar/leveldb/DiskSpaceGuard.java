@@ -53,9 +53,23 @@ final class DiskSpaceGuard {
   private static final long FRESH_BYTES = 64L << 10;
 
   private final StoreDisk disk;
+
+  /**
+   * Bytes of data in tables and logs, when a write last measured them. Only the thread that writes
+   * uses this field and the three below.
+   */
   private long measured;
+
+  /** Bytes of the writes allowed since then. It starts full, so that the first write measures. */
   private long writtenSinceMeasured = MEASURE_INTERVAL_BYTES;
+
+  /**
+   * Bytes of the writes allowed since the last check. It starts full, so that the first write
+   * checks.
+   */
   private long writtenSinceCheck = FRESH_BYTES;
+
+  /** When a write last passed the check of free space, by {@link System#nanoTime}. */
   private long checkedAtNanos;
 
   DiskSpaceGuard(Path directory) throws IOException {

@@ -38,11 +38,25 @@ final class StoreCheck {
 
   private final Path directory;
   private final OptionalLong acknowledged;
+
+  /** The manifest and logs that {@link #repair} truncates. */
   private final List<Tail> tails = new ArrayList<>();
+
+  /** The tables that lack their {@link TablePadding}, which {@link #repair} adds. */
   private final List<Path> unpadded = new ArrayList<>();
+
+  /**
+   * Whether the store is new or its creation unfinished, so that {@link #repair} deletes the
+   * remains.
+   */
   private boolean leftovers;
+
+  /** Counts only complete records, in the logs that the manifest still needs. */
   private long logBytes;
+
   private long tableBytes;
+
+  /** Starts as the manifest's, and grows as the logs are read; 0 if the store is unfinished. */
   private long lastSequence;
 
   /** A file with bytes after its last complete record. */

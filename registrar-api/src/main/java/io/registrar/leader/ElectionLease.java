@@ -33,7 +33,11 @@ final class ElectionLease {
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
   private final Runnable release = OutOfMemory.retrying(() -> held().resign());
   private volatile Runnable onRegained = () -> {};
+
+  /** The leadership that was last won or regained, which may have ended. Guarded by this. */
   private Leadership held;
+
+  /** True once {@link #resign} is called; a lease regained later is not kept. Guarded by this. */
   private boolean released;
 
   /** Stands for election again. */

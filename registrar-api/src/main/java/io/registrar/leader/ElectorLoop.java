@@ -50,15 +50,31 @@ final class ElectorLoop {
   private final CompletableFuture<LeaderEnd> ended = new CompletableFuture<>();
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private final PauseDetector pauseDetector = new PauseDetector(System.nanoTime());
+
+  /**
+   * The current term, which stays here while it ends; empty between terms. Only the elector's
+   * thread writes it.
+   */
   private volatile Optional<Term> term = Optional.empty();
+
+  /** True once {@link #close} is called. An elector that only stands down still answers reads. */
   private volatile boolean closing;
+
   private volatile Runnable stopTimer = () -> {};
 
   // Confined to the elector's thread.
   private final Backoff backoff = new Backoff();
   private final StorageOpenings openings;
+
+  /**
+   * The records that this master has just moved, for its takeover of the target. Emptied by that
+   * takeover, or by a first round that does not win.
+   */
   private Optional<Records> justMoved = Optional.empty();
+
+  /** Whether standing by has been announced since the last term began, or since the start. */
   private boolean standsBy;
+
   private boolean warmedUp;
 
   ElectorLoop(

@@ -63,13 +63,26 @@ final class ElectorState implements ElectorView {
   private final PendingRepair repair = new PendingRepair();
   private final CachedValue<Optional<Candidate>> leader =
       new CachedValue<>(this::queryLeader, LEADER_AGE);
+
+  /** Those who {@link #follow} this state. {@link #changed} runs them on its caller's thread. */
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+  /** By type, the one instance that all callers of {@link #shared(Class, Supplier)} get. */
   private final Map<Class<?>, Object> shared = new ConcurrentHashMap<>();
+
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
   private volatile Placement placement;
+
+  /** The storage that was last put to use, even if it is closed now; empty before the first. */
   private volatile Optional<Storage> lastStorage = Optional.empty();
+
+  /** The address that operators see; empty if it is the one in {@link #self}. */
   private volatile Optional<String> shownAs = Optional.empty();
+
+  /** Null while no storage is open. It changes only under this object's lock. */
   private volatile @Nullable OpenStorage storage;
+
+  /** True once no storage may be put to use any more. Guarded by this. */
   private boolean closed;
 
   ElectorState(StorageSource source, ElectorSettings settings) {

@@ -33,7 +33,11 @@ final class HealthMonitor implements AutoCloseable {
   private final CallWatcher watcher;
   private final LateRuns lateRuns;
   private final Duration storeTimeout;
+
+  /** The open storage's file that the last check found deleted; empty if it found none. */
   private volatile Optional<Path> deleted = Optional.empty();
+
+  /** The embedder's reasons to be out of order that have not been closed yet. */
   private final Collection<StandingEvent> declared = new ConcurrentLinkedQueue<>();
 
   HealthMonitor(CallWatcher watcher, LateRuns lateRuns, Duration storeTimeout) {

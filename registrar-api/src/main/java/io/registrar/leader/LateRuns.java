@@ -17,8 +17,14 @@ final class LateRuns {
   static final Duration LIMIT = Duration.ofMinutes(5);
 
   private final Duration limit;
+
+  /** The listener threads that were last noted, less those seen to have returned. */
   private List<ListenerThread> late = List.of();
+
+  /** When the threads in {@link #late} exceed the limit. */
   private Deadline end = Deadline.after(Duration.ZERO);
+
+  /** Once present it stays, even if the run returns after all. */
   private Optional<TermEnd> overdue = Optional.empty();
 
   LateRuns(Duration limit) {

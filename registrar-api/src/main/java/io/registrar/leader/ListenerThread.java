@@ -27,8 +27,16 @@ final class ListenerThread {
   private final TermEnding ending;
   private final AfterLostLead choice;
   private final Thread thread;
+
+  /**
+   * Completes when {@code stopLeading} has ended or the limit has passed, with the fault, if any.
+   */
   private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
+
+  /** Completes when the listener's code has ended on this thread, however late. */
   private final CompletableFuture<Boolean> returned = new CompletableFuture<>();
+
+  /** True until {@code startLeading} has ended. Only so long may {@link #stop} interrupt. */
   private boolean starting = true; // guarded by this
 
   ListenerThread(String name, LeaderListener listener, Term term, AfterLostLead choice) {

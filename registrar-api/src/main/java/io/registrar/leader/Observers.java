@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 final class Observers implements RegistrarObserver {
   private final List<RegistrarObserver> all = new CopyOnWriteArrayList<>();
   private final ForeignCalls calls;
+
+  /** Tells an observer of the last recovery; does nothing before the first. */
   private Consumer<RegistrarObserver> lastRecovery = observer -> {}; // guarded by this
 
   Observers(ForeignCalls calls) {

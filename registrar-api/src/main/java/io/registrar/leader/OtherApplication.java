@@ -13,6 +13,10 @@ final class OtherApplication {
 
   private final Optional<String> own;
   private final LocalCopy copy;
+
+  /**
+   * The warning as of the last {@link #logIfNew}, whose thread owns it; empty if there was none.
+   */
   private Optional<String> logged = Optional.empty();
 
   OtherApplication(MasterInfo self, LocalCopy copy) {

@@ -20,7 +20,10 @@ final class PauseDetector {
   /** Decay per period, for a half-life of about ten seconds. */
   private static final double DECAY = 0.993;
 
+  /** The last wake-up, or else the start, by {@link System#nanoTime}. Guarded by this. */
   private long last;
+
+  /** The longest delay of a wake-up in nanoseconds, decayed at each later one. Guarded by this. */
   private double longest;
 
   /** Begins to measure now. */

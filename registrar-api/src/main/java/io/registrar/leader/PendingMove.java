@@ -24,6 +24,11 @@ final class PendingMove {
   private final StorageSource source;
   private final OpenStorage target;
   private final CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
+
+  /**
+   * Completes with the storage to close after a successful move: the former one if the elector has
+   * switched over, or else the target.
+   */
   private final CompletableFuture<OpenStorage> unused = new CompletableFuture<>();
 
   PendingMove(StorageSource source, OpenStorage target) {

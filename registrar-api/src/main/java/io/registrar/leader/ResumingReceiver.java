@@ -23,11 +23,23 @@ final class ResumingReceiver<V> implements Receiver<V> {
   private final Optional<WatchPosition> seen;
   private final Consumer<Watch.Event<V>> listener;
   private final long askedAt = System.nanoTime();
+
+  /** From this moment, a state that is older than the client's position is judged too. */
   private Deadline judgementDue = Deadline.after(Resumption.CATCHES_UP_WITHIN);
+
+  /** From this moment, an update is passed on even without news, for the sake of its position. */
   private Deadline positionDue = Deadline.after(POSITION_PERIOD);
+
+  /** The keys that the client has missed. Empty if it needs a reset, and after the first event. */
   private Optional<List<RecordKey>> missed = Optional.empty();
+
+  /** Whether the next event is a reset. Cleared only once the listener has returned from it. */
   private boolean reset;
+
+  /** Whether a judgement has found a rollback that the listener has yet to take. */
   private boolean wentBack;
+
+  /** Whether the last judgement found this master behind the client, and no rollback is known. */
   private volatile boolean behind;
 
   ResumingReceiver(

@@ -39,8 +39,10 @@ final class Shutdown {
 
   private final Duration storeTimeout;
 
-  // Guarded by this.
+  /** The longest wait for holds so far, by which the limit may grow. Guarded by this. */
   private Duration held = Duration.ZERO;
+
+  /** How much of the limit the waits have used up. It only grows. Guarded by this. */
   private Duration spent = Duration.ZERO;
 
   Shutdown(RegistrarOptions options) {

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class StepDownSignal {
   private final CountDownLatch signal = new CountDownLatch(1);
   private final CompletableFuture<Boolean> whenSet = new CompletableFuture<>();
+
+  /** The thread that is in {@link #interruptibly}; null if none is. Guarded by this. */
   private @Nullable Thread waiting;
 
   /** A call that is safe to interrupt. */

@@ -17,8 +17,14 @@ final class StorageOpenings {
 
   private final ElectorState state;
   private final StepDownSignal stepDownSignal;
+
+  /** Opens the storage. After a move, that is the target. */
   private StorageSource source;
+
+  /** True from the first {@link #discard} on. */
   private boolean reopens;
+
+  /** What the last discarded storage has left for its next opening; empty before that. */
   private Map<String, Long> remembered = Map.of();
 
   StorageOpenings(StorageSource source, ElectorState state, StepDownSignal stepDownSignal) {

@@ -14,6 +14,8 @@ final class TaskFailures implements AutoCloseable {
   private final String task;
   private final ForeignCalls calls;
   private final DeduplicatedWarning warning;
+
+  /** A minute after the last failure. Only a success from then on ends the warning. */
   private Deadline recovered = Deadline.after(Duration.ZERO);
 
   TaskFailures(String task, Logger log, ForeignCalls calls) {

@@ -40,9 +40,14 @@ final class TermEnding {
   private final LeadingRegistrar registrar;
   private final StandingCell.Reporter reporter;
   private final Runnable closeAndResign;
+
+  /** Ends step 1: false if its time ran out, true if no hold is left or step 2 has come. */
   private final CompletableFuture<Boolean> holdsEnded = new CompletableFuture<>();
+
   private final Set<Object> holds = new HashSet<>(); // guarded by this
-  private boolean asked; // likewise
+
+  /** Whether step 1 has begun, so that no new hold is given. */
+  private boolean asked; // guarded by this
 
   TermEnding(
       LeadingRegistrar registrar, StandingCell.Reporter reporter, Optional<ElectionLease> lease) {

@@ -16,17 +16,31 @@ public final class CallSlot implements AutoCloseable {
 
   private final CallWatcher watcher;
   final long period;
+
+  /** Whether the slot's owner gives up an overdue call. Only {@link #awaitNoLonger} changes it. */
   private volatile boolean awaited;
 
   // The running call's number, negated once it is given up. Storing it publishes the fields below.
   private final AtomicLong running = new AtomicLong(IDLE);
+
+  /** The number of the latest call, counted from 1; 0 before the first. */
   private long calls;
+
   private Place place = Place.OPERATION;
+
+  /** The thread that makes the latest call, which need not be the one that entered it. */
   private Thread thread = Thread.currentThread();
+
+  /** The latest call's timeout; zero if it must not block. */
   private Duration allowed = Duration.ZERO;
 
-  // Written by the watcher's timer alone.
+  /**
+   * The call that ran at the watcher's last look, and may have returned since; null if none ran.
+   * Only the watcher's timer writes this field and the next.
+   */
   private volatile @Nullable ForeignCall seen;
+
+  /** Whether the verdict of that look was {@link CallVerdict#GIVE_UP}. */
   private volatile boolean overdue;
 
   /** The call was given up, and another thread answers all callers. */

@@ -39,6 +39,7 @@ final class CommitLoop implements Runnable {
   private volatile @Nullable Throwable fault;
   private final Runnable terminate = OutOfMemory.retrying(this::terminate);
 
+  /** The call that the timer has given up, set just after the slot shows that; null until then. */
   private volatile @Nullable ForeignCall givenUp;
 
   CommitLoop(

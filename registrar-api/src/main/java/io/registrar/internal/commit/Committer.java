@@ -58,14 +58,29 @@ final class Committer {
   // The operations of this round, and whether they were sent to the storage.
   private List<Submission.OfOperation<?>> taken = List.of();
   private boolean sent;
+
+  /**
+   * True from a commit that failed, other than for a limit, until one succeeds. Meanwhile a
+   * confirmation does not log the outage as ended.
+   */
   private boolean writesFail;
+
+  /**
+   * Null unless the next batch is being decided during a commit. The timer reads it too, in {@link
+   * #isCommitting}.
+   */
   private volatile @Nullable Overlap overlap;
 
   // The end that follows once the observer has returned, which it may never do.
   private @Nullable Termination due;
 
-  // They let a termination resume after memory ran out in the middle of it.
+  /**
+   * The first reason to end, which never changes; null until then. This field and the next let a
+   * termination resume after memory ran out in the middle of it.
+   */
   private @Nullable Termination termination;
+
+  /** Whether the end has failed all pending submissions, so that only the owner is left to tell. */
   private boolean callersFailed;
 
   /** A commit in the background, and the batch that is decided meanwhile. */

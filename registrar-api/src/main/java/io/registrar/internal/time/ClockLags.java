@@ -34,8 +34,17 @@ public final class ClockLags {
 
   private final LongSupplier nanoTime;
   private final Function<DraftOperation<Boolean>, CompletableFuture<?>> submit;
+
+  /** The lags of this term and earlier ones, by {@link Lag#seconds}. Guarded by this. */
   private final Map<Long, Known> bySeconds = new TreeMap<>();
+
+  /**
+   * The lag that {@link #found} last saw, in seconds rounded up as in {@link Lag}; 0 if it was
+   * tolerated. Guarded by this.
+   */
   private long current;
+
+  /** The lags as they were recovered, or as the last successful save wrote them. */
   private volatile List<Lag> saved;
 
   /**

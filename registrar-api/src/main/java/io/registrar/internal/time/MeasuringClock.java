@@ -39,8 +39,22 @@ public final class MeasuringClock implements TermClock {
   private final long ledBefore;
   private final long firstSave;
 
+  /**
+   * Whether measured time is worth saving. It starts true if a record can expire. Each tick decides
+   * it anew, and an operation that has to create the ledger sets it.
+   */
   private volatile boolean wanted;
+
+  /**
+   * Whether an operation has changed records, and not the ledger, since the last save. The pause
+   * between saves is then derived from an eighth of the term, instead of doubling.
+   */
   private volatile boolean busy;
+
+  /**
+   * When the last save ran, in milliseconds since the term began; 0 before the first. Its commit
+   * may have failed.
+   */
   private volatile long savedAt;
 
   /**

@@ -32,11 +32,28 @@ public final class TwoClocks implements Ages {
   private final ClockLags lags;
   private final LongSupplier nanoTime;
   private final Reading begin;
+
+  /** The last reading of another machine's clock, through the storage; null until the first. */
   private volatile @Nullable Reading storageReading;
+
+  /**
+   * The time that an operator last confirmed; null if none has. It replaces the storage's reading
+   * as the reference clock.
+   */
   private volatile @Nullable Reading operatorReading;
+
+  /** How far the local clock was ahead when that was last logged; negative if it was behind. */
   private Duration loggedSkew = Duration.ZERO; // guarded by this
+
+  /** Of this term's stamps, the one that is earliest when extrapolated; null until the first. */
   private @Nullable Reading slowestStamp; // guarded by this
+
   private MeasuredTime measured; // guarded by this
+
+  /**
+   * In milliseconds since 1970, the highest of: the stamps noted in this term, its start by the
+   * local clock, and the ends of the earlier terms' intervals.
+   */
   private long highestStamp; // guarded by this
 
   public TwoClocks(Clock local, LongSupplier nanoTime) {

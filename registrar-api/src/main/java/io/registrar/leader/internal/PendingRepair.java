@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class PendingRepair {
+  /**
+   * The repair that waits; null if none does. The elector takes it out to run it, or its caller to
+   * withdraw it, so only one of the two happens.
+   */
   private final AtomicReference<@Nullable Consumer<Opening>> asked = new AtomicReference<>();
 
   /** Takes the registry over for the repair. */

@@ -8,11 +8,19 @@ import java.util.Map;
 /** Counts and times an elector's terms. Thread-safe. */
 public final class Terms {
   private final Instant started = Instant.now();
+
+  /** By reason, how many terms have ended. */
   private final Map<Enum<?>, Long> ended = new HashMap<>();
+
+  /** How many terms have begun. */
   private long begun;
+
   private Instant since = started;
   private boolean starting = true;
+
+  /** When the last term ended, or else when the elector started, by {@link System#nanoTime}. */
   private long endedAt = System.nanoTime();
+
   private Duration lastGap = Duration.ZERO;
 
   /** Notes that the master has become a standby. */

@@ -38,8 +38,14 @@ final class CrashMonitor implements Runnable {
   private final PortConnection connection = new PortConnection();
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private Suspicion suspicion = Suspicion.NONE;
+
+  /** The leader's record as last read; empty if there is none, or it is this master's. */
   private Optional<PortRecord> target = Optional.empty();
+
+  /** When to dial next: to seek the leader, or to replace the connection that is held. */
   private Deadline nextDial = Deadline.after(Duration.ZERO);
+
+  /** Until this moment, a failure to reach the leader is not logged. */
   private Deadline quiet = Deadline.after(WARN_AFTER);
 
   /**

@@ -35,13 +35,21 @@ final class LeaderPort implements AutoCloseable {
   private final PortListener listener;
   private final Thread thread = Daemons.unstarted("leader-crash-port", this::run);
   private final ThrottledLog warnings = new ThrottledLog(LOG, Duration.ofMinutes(1));
+
+  /** The latest offer, from any thread; empty if there is no leadership to announce. */
   private volatile Optional<Offer> offered = Optional.empty();
+
   private volatile boolean closed;
 
   // Confined to the port's thread.
+
+  /** The open connections, each of which was greeted with {@link #told}. */
   private final Set<SocketChannel> watchers = new HashSet<>();
+
   private final Renewals renewals = new Renewals(System.nanoTime());
   private final ByteBuffer unread = ByteBuffer.allocate(1);
+
+  /** The value of {@link #offered} that the port's thread has last taken up. */
   private Optional<Offer> told = Optional.empty();
 
   /**

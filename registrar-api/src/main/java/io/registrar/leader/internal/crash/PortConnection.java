@@ -21,7 +21,11 @@ final class PortConnection implements AutoCloseable {
   /** This is far below the system's connect timeout, which Java would report like a refusal. */
   private static final Duration ANSWERS_WITHIN = Duration.ofMillis(500);
 
+  /**
+   * The connection on which the master has last greeted; null before that, and once it is closed.
+   */
   private @Nullable Socket held;
+
   private String lastFailure = "";
 
   /** Opens a new connection, which replaces the current one only if the given master answers. */

@@ -24,8 +24,16 @@ final class Renewals {
   /** This many renewals may exceed that rate, which covers three lost connections in a row. */
   static final int RESERVE = 270;
 
+  /** Renewals are wanted before this moment. */
   private long until;
+
+  /** The earliest moment for the next renewal: {@link #APART} after the last. */
   private long next;
+
+  /**
+   * When the renewals so far would have been paid for at the long-run rate. A renewal waits while
+   * this is more than {@link #RESERVE} of them ahead.
+   */
   private long paidOffAt;
 
   Renewals(long now) {

@@ -61,6 +61,7 @@ final class DecodedCopies {
 
   private static final int BITS = 2900;
 
+  /** The record types that enclose the one being derived, and that one itself. */
   private final Set<Class<?>> within = new HashSet<>();
 
   private DecodedCopies() {}
