@@ -74,8 +74,14 @@ final class PayloadCodec {
 
   private static final class Cursor {
     private final Bytes payload;
+
+    /** The offset of the next byte to read. */
     private int at;
+
+    /** The encoded form of {@link #kind}. */
     private byte[] kindBytes = {};
+
+    /** The kind of the last key, which the next key may share; empty before the first. */
     private String kind = "";
 
     Cursor(Bytes payload) {

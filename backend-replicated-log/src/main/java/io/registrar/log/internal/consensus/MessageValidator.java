@@ -30,6 +30,8 @@ final class MessageValidator {
 
   private final ReplicaContext context;
   private final ReplicaRoles roles;
+
+  /** By member id, the tick before which it is sent no further notice of a rollback (rule 2). */
   private final Map<MemberId, Long> nextNoticeAt = new TreeMap<>();
 
   MessageValidator(ReplicaContext context, ReplicaRoles roles) {

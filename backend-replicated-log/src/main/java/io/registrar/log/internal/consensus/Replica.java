@@ -54,8 +54,13 @@ public final class Replica {
   private final ReplicaRoles roles;
   private final InputDispatcher dispatcher;
   private final ReplicaStartup startup;
+
+  /** The progress after each batch. Messages show it only once its records are synced. */
   private final AwaitingSync<DurableProgress> progress;
+
   private boolean started;
+
+  /** Whether the replica has stopped, and has ended its roles and reported that. */
   private boolean ended;
 
   private Replica(ReplicaContext context, ReplicaRoles roles, ReplicaStartup startup) {

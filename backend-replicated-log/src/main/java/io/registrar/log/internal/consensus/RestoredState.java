@@ -25,25 +25,56 @@ import org.jspecify.annotations.Nullable;
  * entries are in memory at once.
  */
 final class RestoredState {
+  /** From the last record of a start; null if the store has none. */
   @Nullable Member member;
+
   Start start = Start.NONE;
   Optional<StopReason> retired = Optional.empty();
+
+  /** The last bootstrap record that was held, even if one has begun since. */
   Optional<BootstrapRecord> held = Optional.empty();
+
   Optional<BootstrapRecord> begun = Optional.empty();
+
+  /** Present if the replica once became a learner, by joining or by losing its store. */
   Optional<DurableRecord.Joined> joined = Optional.empty();
+
   Ballot promised = Ballot.NONE;
+
+  /** The position after which it votes: zero after a bootstrap, empty if it was never admitted. */
   Optional<Position> votesAfter = Optional.empty();
+
   final List<Observation> observations = new ArrayList<>();
+
+  /** The highest position that a record shows to be chosen. An accept shows the one before it. */
   Position chosen = Position.ZERO;
+
   Optional<Footing> footing = Optional.empty();
+
+  /** The tag of the last entry that {@link #rules} has applied; empty if there is none. */
   Optional<ProposalTag> tag = Optional.empty();
+
+  /** The entry rules after the chosen entries that were read; null without a log. */
   @Nullable EntryRules rules;
+
+  /** The snapshot that was being fetched, with the entries stored so far; null if none. */
   @Nullable SnapshotStaging staging;
+
   private boolean entriesComplete;
+
+  /** The last accept in the store. Its position may have been chosen since. */
   private Optional<DurableRecord.Accepted> lastAccepted = Optional.empty();
+
+  /** The footing of the last snapshot that was begun; empty if none was, or it was installed. */
   private Optional<Footing> stagingOn = Optional.empty();
+
+  /** The index, among the store's records, at which the last snapshot was begun; -1 if none. */
   private long stagedFrom = -1;
+
+  /** The index of the last record that installed a snapshot; -1 if none. */
   private long installedAt = -1;
+
+  /** The index at which that snapshot was begun; -1 if none. Its entries lie between the two. */
   private long installedFrom = -1;
 
   private RestoredState() {}
@@ -156,8 +187,13 @@ final class RestoredState {
 
     private final EntryRules rules;
     private final Position through;
+
+    /** The first position that has not been applied. */
     private Position next;
+
+    /** The last entry read at {@link #next}, which a later record may still replace. */
     private Optional<Candidate> candidate = Optional.empty();
+
     private Optional<ProposalTag> tag = Optional.empty();
 
     EntryReader(Footing footing, Position through) {

@@ -49,14 +49,21 @@ final class ReplicaDriver {
   private final StoreWriter writer;
   private final CatchUpLoader loader;
   private final NoticeLog notices = new NoticeLog();
+
+  /** The deliveries that are not carried out yet; see {@link #canDeferDelivery}. */
   private final Deque<Delivery> waiting = new ArrayDeque<>();
+
   private final LeaseClock lease = new LeaseClock();
   private TickClock ticks;
   private Replica replica;
   private Optional<StopReason> stopped = Optional.empty();
   private volatile ReplicaStatus latest;
   private DiskLag lag;
+
+  /** The highest journal sequence that the current replica was told is synced; 0 if none. */
   private long reported;
+
+  /** When records were last given to the writer, by {@link System#nanoTime}. */
   private long lastWriteAt;
 
   private ReplicaDriver(

@@ -39,12 +39,16 @@ final class ReplicaThreads {
   private final List<Thread> threads;
   private final Runnable end = OutOfMemory.retrying(this::end);
 
-  // Guarded by this.
+  /** Whether the first turn has begun. Guarded by this. */
   private boolean started;
+
+  /** True once the replica has ended, and also during a turn until it succeeds. Guarded by this. */
   private boolean ended;
+
+  /** What the pending requests fail with when the replica ends. Guarded by this. */
   private ReplicaEndedException why = new ReplicaEndedException("the log was closed", null);
 
-  // Read by a thread after its turn.
+  /** By {@link System#nanoTime}. Written in a turn, and read by a thread after its turn. */
   private volatile long nextTickAt;
 
   ReplicaThreads(

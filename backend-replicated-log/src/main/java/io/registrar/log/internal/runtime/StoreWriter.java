@@ -41,14 +41,31 @@ final class StoreWriter {
   private final ReplicaMetrics metrics;
   private final UnwrittenEntries unwritten;
 
+  /** The records that no job has taken yet. */
   private List<DurableRecord> queued = new ArrayList<>();
+
+  /** What the next job truncates the store to; null if it does not truncate. */
   private @Nullable Footing truncation;
+
+  /** What the next job saves in the {@link EnsembleMemory}; null if it saves nothing. */
   private @Nullable LogBase ensemble;
+
+  /** The job that was handed out and is not collected yet, even if it has ended; null if none. */
   private @Nullable Future<Work> running;
+
+  /** The journal sequence of the last batch that needs a sync; 0 again for a new replica. */
   private long sequence;
+
+  /** The journal sequence through which collected jobs have synced; 0 again for a new replica. */
   private long synced;
+
+  /** The membership that a collected job saved last; empty until one has saved any. */
   private Optional<Membership> saved = Optional.empty();
+
+  /** Whether a truncation was collected since {@link #takeTruncation}; true at first. */
   private boolean truncated = true;
+
+  /** What {@link RecordStore#progress} returned at the last {@link #takeProgress}. */
   private int progress;
 
   /**

@@ -48,9 +48,20 @@ final class LogScan {
   private final Directory directory;
   private final Visitor visitor;
   private final TreeMap<Long, String> segments;
+
+  /** The result. It is that of an empty log until the end of the last segment is found. */
   private Tail tail = new Tail(SegmentHeader.SIZE, SegmentHeader.SIZE, 1, true, Optional.empty());
+
+  /** The latest segment that has a successor but no end frame; empty if none was found. */
   private Optional<Unclosed> unclosed = Optional.empty();
+
+  /** The frames of the current segment that no later frame has proved synced, oldest first. */
   private final Deque<SegmentReader.LocatedFrame> unproven = new ArrayDeque<>();
+
+  /**
+   * The sequence that the next record must have in the store; 0 if it is unknown, as before the
+   * first segment and after some damage.
+   */
   private long expected;
 
   private LogScan(Directory directory, Visitor visitor) throws IOException {

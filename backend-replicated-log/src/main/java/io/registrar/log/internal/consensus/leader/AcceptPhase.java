@@ -55,17 +55,40 @@ public final class AcceptPhase extends CoordinatorPhase {
   private final Membership membership;
   private final Heartbeats heartbeats;
   private final HeartbeatTracker followers;
+
+  /**
+   * By the request number of a confirmation, the heartbeat round that a quorum must reach before
+   * the request is answered.
+   */
   private final Map<Long, Long> rounds = new TreeMap<>();
 
-  /** When each member was last known alive: the send time of the latest request it answered. */
+  /**
+   * By member, the tick at which it was last known alive: the send time of the latest request it
+   * answered.
+   */
   private final Map<Member, Long> answered = new TreeMap<>();
 
+  /** Whether an entry of this ballot has been chosen, which a change of members waits for. */
   private PendingProposal.Barrier barrier;
+
+  /**
+   * The position that is in flight, or is proposed next. If the log passes it by other means, phase
+   * 1 runs again.
+   */
   private Position position;
+
+  /** The entry proposed at {@link #position} until it is learned; empty if none (rule 1). */
   private Optional<InFlight> inFlight = Optional.empty();
+
   private final long began;
+
+  /** The last chosen position that an accept or heartbeat of this phase has told of (rule 3). */
   private Position announced = Position.ZERO;
+
+  /** The tick at which this phase last got an entry chosen. Its notice waits a tick at most. */
   private long chosenAt;
+
+  /** The tick at which the voters that have not accepted the entry in flight are reminded. */
   private long resendAt;
 
   AcceptPhase(

@@ -39,11 +39,23 @@ public final class Coordinator {
   final CatchUpSender catchUpSender;
   private final LeaderLease lease;
   private CoordinatorPhase phase;
+
+  /** Those of the latest ballot; empty before the first, and after {@link #backOff}. */
   private Optional<Heartbeats> heartbeats = Optional.empty();
+
+  /** The highest ballot that was created here, or that a voter's rejection has named (rule 1). */
   private Ballot highest = Ballot.NONE;
+
+  /** The latest heartbeat round, counted over all ballots of this process start; 0 if none. */
   private long rounds;
+
+  /** How often phase 1 has timed out since a quorum last promised; at most 16. */
   private int prepareTimeouts;
+
+  /** The position of the last membership that was observed; zero for none, or for a bootstrap's. */
   private Position membersSince = Position.ZERO;
+
+  /** The tick at which {@link #membersSince} last changed. */
   private long membershipLearnedAt;
 
   public Coordinator(

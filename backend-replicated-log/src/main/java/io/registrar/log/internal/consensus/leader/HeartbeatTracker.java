@@ -35,9 +35,22 @@ final class HeartbeatTracker {
 
   private final Membership membership;
   private final ObservedProgress observations;
+
+  /**
+   * By voter, the progress that it has shown (rule 3), and the highest rounds that it has answered
+   * and granted; the latter is 0 if it has granted none.
+   */
   private final SortedMap<Member, Ack> acks = new TreeMap<>();
+
+  /** By round, the tick at which it was sent (rule 2). Only the latest rounds are kept. */
   private final TreeMap<Long, Long> sent = new TreeMap<>();
+
+  /** The latest round that was sent; 0 if none. */
   private long round;
+
+  /**
+   * The grants of this round and earlier ones were given back, and do not count; 0 if none were.
+   */
   private long discardedThrough;
 
   HeartbeatTracker(Membership membership, ObservedProgress observations) {

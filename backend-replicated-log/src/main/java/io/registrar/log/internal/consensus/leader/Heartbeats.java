@@ -19,7 +19,14 @@ final class Heartbeats {
   private final ReplicaContext context;
   private final Ballot ballot;
   private final Membership membership;
+
+  /** The tick at which the next round is due. */
   private long heartbeatAt;
+
+  /**
+   * The tick at which the latest round that a quorum has answered was sent; at first, the tick of
+   * construction. Only {@link #hearsQuorum} brings it up to date.
+   */
   private long quorumHeardAt;
 
   Heartbeats(Coordinator coordinator, Ballot ballot) {

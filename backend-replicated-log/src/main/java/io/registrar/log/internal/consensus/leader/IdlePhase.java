@@ -14,6 +14,11 @@ import java.util.OptionalLong;
 final class IdlePhase extends CoordinatorPhase {
   private final Coordinator coordinator;
   private final long until;
+
+  /**
+   * The tick at which it stops waiting to catch up. Empty until a coordinator is needed and the
+   * backoff has passed, and again when none is needed.
+   */
   private OptionalLong catchUpDeadline = OptionalLong.empty();
 
   IdlePhase(Coordinator coordinator, long until) {

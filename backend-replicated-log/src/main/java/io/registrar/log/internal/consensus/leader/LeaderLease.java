@@ -19,8 +19,16 @@ import java.util.Optional;
 public final class LeaderLease {
   private final ReplicaContext context;
   private final ProposalQueue proposals;
+
+  /**
+   * The tick at which a quorum's grants run out (rule 1); 0 before the first grant, and after
+   * {@link #end}. A sole voter's lease outlasts it.
+   */
   private long until;
+
   private boolean everHeld;
+
+  /** The campaign that has won the lease; empty while none is held. */
   private Optional<RequestId> elected = Optional.empty();
 
   LeaderLease(ReplicaContext context, ProposalQueue proposals) {

@@ -20,7 +20,10 @@ public final class MembershipProposal extends PendingProposal {
 
   private final Optional<RequestId> request;
   private final Step step;
+
+  /** The position at which the step first yielded no change. Only there may the proposal wait. */
   private Optional<Position> deferredAt = Optional.empty();
+
   private final BooleanSupplier tooEarly;
 
   /**

@@ -27,7 +27,16 @@ public abstract class PendingProposal {
   /** An entry that may be chosen at a position. */
   private record InFlight(Position position, Entry entry) {}
 
+  /**
+   * Its entry and where it was proposed, until the entry chosen there is observed; otherwise empty
+   * (rules 1 and 2).
+   */
   private Optional<InFlight> inFlight = Optional.empty();
+
+  /**
+   * Whether it gets no new entry: its caller has withdrawn it (rule 3), or it is internal and the
+   * coordinator has backed off.
+   */
   private boolean abandoned;
 
   /** The application's request; empty for an internal proposal. */

@@ -35,6 +35,7 @@ final class PreVotePhase extends CoordinatorPhase {
   /** The number of requests sent since the locally granted lease expired. */
   private int attempts;
 
+  /** The tick at which the voters whose reply is missing are asked again. */
   private long retryAt;
 
   PreVotePhase(Coordinator coordinator) {

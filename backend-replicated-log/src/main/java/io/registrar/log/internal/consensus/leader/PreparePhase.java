@@ -37,13 +37,27 @@ final class PreparePhase extends CoordinatorPhase {
   private final PendingProposal.Barrier barrier;
   private final Position position;
   private final VoteCounter votes;
+
+  /** By sender, the vote at this position that its promise has reported, if any (rule 3). */
   private final Map<Member, Vote> accepted = new TreeMap<>();
+
   private final Heartbeats heartbeats;
   private final long began;
   private final long deadline;
+
+  /** Whether a member has abstained from this ballot because its lease was not free. */
   private boolean leased;
+
+  /** Whether a promise has shown that this position is chosen already (rule 2). */
   private boolean behind;
+
+  /**
+   * The highest ballot in another replica's prepare during this phase; {@link Ballot#NONE} if there
+   * was none (rule 5).
+   */
   private Ballot rival = Ballot.NONE;
+
+  /** The tick at which the voters whose promise is missing are asked again. */
   private long retryAt;
 
   PreparePhase(

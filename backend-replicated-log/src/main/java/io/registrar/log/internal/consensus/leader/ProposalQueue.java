@@ -27,9 +27,17 @@ import java.util.Optional;
  */
 public final class ProposalQueue {
   private final ReplicaContext context;
+
+  /** The proposals without a result, in arrival order (rule 2). Those in flight are among them. */
   private final Deque<PendingProposal> queue = new ArrayDeque<>();
+
+  /** The unanswered requests to confirm a session. They count towards the limit of rule 1. */
   private final List<Input.Confirm> confirmations = new ArrayList<>();
+
+  /** The request to be elected, which stays while its lease is held; empty if there is none. */
   private Optional<RequestId> campaign = Optional.empty();
+
+  /** A position that blocks a read and must be decided; empty if none, or once it is learned. */
   private Optional<Position> toResolve = Optional.empty();
 
   public ProposalQueue(ReplicaContext context) {

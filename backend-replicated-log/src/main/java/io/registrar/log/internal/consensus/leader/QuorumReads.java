@@ -36,8 +36,13 @@ public final class QuorumReads {
   private final ReplicaContext context;
   private final ProposalQueue proposals;
   private final Learner learner;
+
+  /** All unanswered reads, including those of the open round. */
   private final List<RequestId> waiting = new ArrayList<>();
+
   private Optional<Round> round = Optional.empty();
+
+  /** The number of the latest round. It counts up from a random value. */
   private long lastRound;
 
   /** One query to a position's voters, shared by the reads that were waiting when it began. */
@@ -47,8 +52,17 @@ public final class QuorumReads {
     final Membership membership;
     final VoteCounter votes;
     final List<RequestId> requests;
+
+    /** The tick of the last reply that came while the quorum was incomplete; 0 before the first. */
     long answeredAt;
+
+    /**
+     * The upper bound of rule 1: the highest position that a voter has reported as accepted or
+     * learned, and at least what was chosen here when the round began.
+     */
     Position end;
+
+    /** The tick at which the voters whose reply is missing are next asked. */
     long retryAt;
 
     Round(long number, ReplicaContext context, List<RequestId> requests) {

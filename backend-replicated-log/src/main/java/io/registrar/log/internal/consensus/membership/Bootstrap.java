@@ -49,13 +49,47 @@ public final class Bootstrap {
 
   private final ReplicaContext context;
   private final Acceptor acceptor;
+
+  /**
+   * By configured member, the incarnation and the attempt (0 for none) that it last showed while it
+   * was empty or held a record. The founder makes its records from these (rule 1).
+   */
   private final SortedMap<MemberId, Seen> seen = new TreeMap<>();
+
+  /** At the founder, the members known to hold its current record, itself included (rule 3). */
   private final SortedMap<MemberId, EnsembleId> holders = new TreeMap<>();
+
+  /**
+   * The record that this replica took last (rule 2); null if it took none, or has begun one. A
+   * replica that becomes a learner keeps it only until it restarts.
+   */
   private @Nullable BootstrapRecord held;
+
+  /** The record under which this replica began to vote (rule 3); null if there is none. */
   private @Nullable BootstrapRecord begun;
+
+  /**
+   * At the founder, whether a member has replied that it holds another record with the attempt of
+   * {@link #held}. A higher attempt must then be proposed.
+   */
   private boolean contested;
+
+  /**
+   * Whether the held record's founder was seen as a learner outside that record's ensemble, so that
+   * the record can never begin (rule 2).
+   */
   private boolean founderLeft;
+
+  /**
+   * The tick before which no record is proposed or taken, because a member has shown another log
+   * (rule 5); 0 if none has.
+   */
   private long blockedUntil;
+
+  /**
+   * The tick from which the founder may next offer a record. Unless it is the only member, it
+   * listens first (rule 5).
+   */
   private long retryAt;
 
   public Bootstrap(ReplicaContext context, Acceptor acceptor) {

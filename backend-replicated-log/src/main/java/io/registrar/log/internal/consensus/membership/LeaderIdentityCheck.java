@@ -31,8 +31,14 @@ public final class LeaderIdentityCheck {
   private static final class Claim {
     final Member holder;
     final long probe;
+
+    /** Whether the holder has answered this probe, which allows one refusal (rule 2). */
     boolean answered;
+
+    /** The tick from which a message of the holder causes the next probe (rule 3); 0 at first. */
     long retryAt;
+
+    /** The tick at which the joining replica last made this claim. */
     long lastHeard;
 
     Claim(Member holder, long probe) {
@@ -43,6 +49,11 @@ public final class LeaderIdentityCheck {
 
   private final ReplicaContext context;
   private final Acceptor acceptor;
+
+  /**
+   * By joining replica, its claim to the coordinator's id. A claim is dropped if it is not repeated
+   * within four status intervals.
+   */
   private final Map<Member, Claim> claims = new TreeMap<>();
 
   public LeaderIdentityCheck(ReplicaContext context, Acceptor acceptor) {

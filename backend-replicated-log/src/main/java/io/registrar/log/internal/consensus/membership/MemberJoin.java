@@ -42,11 +42,29 @@ public final class MemberJoin {
   private final ReplicaContext context;
   private final Acceptor acceptor;
   private final Bootstrap bootstrap;
+
+  /** The promises that other voters have reported when asked about {@link #admittedAt} (rule 2). */
   private final TreeMap<Member, Ballot> promises = new TreeMap<>();
+
+  /**
+   * The position of the latest membership that named this replica while it was a learner (rules 1
+   * and 3); zero if there was none since this start.
+   */
   private Position admittedAt = Position.ZERO;
+
+  /** The latest known membership that excludes this former member; empty if none (rule 4). */
   private Optional<Membership> successor = Optional.empty();
+
+  /** The voters of {@link #successor} that have shown that they have learned it (rule 4). */
   private final Set<Member> informedVoters = new TreeSet<>();
+
+  /**
+   * The tick from which a replica whose id is not in the membership may join as a learner; 0 until
+   * it first meets a voter that it could learn from.
+   */
   private long joinAt;
+
+  /** The tick at which the other voters are next asked for their promises. */
   private long retryAt;
 
   public MemberJoin(ReplicaContext context, Acceptor acceptor, Bootstrap bootstrap) {

@@ -67,10 +67,27 @@ public final class MemberReplacement {
 
   private final ReplicaContext context;
   private final Coordinator coordinator;
+
+  /** The ensemble's learners heard within four status intervals. Followers track them too. */
   private final Map<Member, Learner> learners = new TreeMap<>();
+
+  /**
+   * By learner that claims a voter's id: the leadership, the latest heartbeat round and the tick at
+   * which the wait for that voter began. An answer to a later round refuses the learner (rule 1),
+   * and the silence of rule 2 counts from that tick.
+   */
   private final Map<Member, Probe> probes = new TreeMap<>();
+
+  /** The tick at which each recently heard empty replica last sent its status (rule 3). */
   private final Map<Member, Long> emptyReplicas = new TreeMap<>();
+
+  /**
+   * The learner whose status has just arrived, until {@link #makeProgress} takes it. No other may
+   * be refused (rule 1).
+   */
   private Optional<Member> justHeard = Optional.empty();
+
+  /** The tick from which hearing a member whose id is contested causes another heartbeat. */
   private long retryAt;
 
   public MemberReplacement(ReplicaContext context, Coordinator coordinator) {

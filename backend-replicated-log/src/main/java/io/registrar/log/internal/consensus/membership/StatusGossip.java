@@ -13,6 +13,8 @@ public final class StatusGossip {
   private final ReplicaContext context;
   private final Bootstrap bootstrap;
   private final Learner learner;
+
+  /** The tick at which the next broadcast is due. */
   private long nextGossipAt;
 
   public StatusGossip(ReplicaContext context, Bootstrap bootstrap, Learner learner) {

@@ -37,9 +37,23 @@ public final class Acceptor {
 
   private final ReplicaContext context;
   private final GrantedLease lease;
+
+  /**
+   * The highest ballot that was promised, accepted, or adopted on admission (rules 1 and 2). It may
+   * not be synced yet.
+   */
   private Ballot promised = Ballot.NONE;
+
+  /**
+   * The position after which this incarnation votes (rule 3): zero after a bootstrap, and null
+   * until it is admitted.
+   */
   private @Nullable Position votesAfter;
+
+  /** The last promise sent, if its entry takes a thin link a tick or more; otherwise null. */
   private Message.@Nullable Promise lastPromise;
+
+  /** The tick before which {@link #lastPromise} is not repeated (rule 5). */
   private long promiseAgainAt;
 
   public Acceptor(ReplicaContext context) {

@@ -52,9 +52,19 @@ public final class CatchUpSender {
       Member peer, Position next, Position goal, long lastHeard, long readUntil) {}
 
   private final ReplicaContext context;
+
+  /**
+   * The peers that are fetching from here (rules 2 and 3). One is forgotten when it asks beyond the
+   * chosen entries, or has been silent for {@link Timing#feedSilence}.
+   */
   private final Map<MemberId, Transfer> transfers = new TreeMap<>();
+
+  /** The store reads that this step's output will ask for. */
   private final List<Output.Load> loads = new ArrayList<>();
+
   private final SortedSet<MemberId> holdingBack = new TreeSet<>();
+
+  /** The last tick at which the log was truncated, or no synced cut was waiting for that. */
   private long unhinderedAt;
 
   public CatchUpSender(ReplicaContext context) {

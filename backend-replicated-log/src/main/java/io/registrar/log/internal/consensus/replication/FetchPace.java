@@ -12,9 +12,17 @@ final class FetchPace {
   private static final int MIN_BYTES = 16 << 10;
 
   private final ReplicaConfig config;
+
+  /** How much the next fetch asks for. Within bounds, a miss halves it and a reply doubles it. */
   private int bytes;
+
+  /** The ticks to wait for a reply, before {@link #timeout()} bounds them; 0 at first. */
   private long timeout;
+
+  /** The position from which the latest request asked for entries. */
   private Position asked = Position.ZERO;
+
+  /** The tick of the first request for {@link #asked} since the last reply; -1 if there is none. */
   private long firstAskedAt = -1;
 
   FetchPace(ReplicaConfig config) {

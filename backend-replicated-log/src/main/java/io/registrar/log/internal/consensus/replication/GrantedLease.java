@@ -23,9 +23,23 @@ import java.util.Optional;
  */
 public final class GrantedLease {
   private final Timing timing;
+
+  /** Who was granted the lease last, even if it has ended; empty at first and after a block. */
   private Optional<Member> holder = Optional.empty();
+
+  /**
+   * The newest heartbeat that has won a grant since the lease last went to a new holder; empty if
+   * none has (rule 2).
+   */
   private Optional<Message.Heartbeat> answered = Optional.empty();
+
+  /** The tick at which the holder's latest unbroken run of grants began. */
   private long since;
+
+  /**
+   * The tick before which nobody but the holder is supported (rules 1 and 3); 0 at first, and after
+   * the holder has resigned or exited (rules 2 and 4).
+   */
   private long until;
 
   GrantedLease(Timing timing) {

@@ -38,13 +38,40 @@ public final class Learner {
   private static final int MAX_SOURCES = 64;
 
   private final ReplicaContext context;
+
+  /**
+   * The peers to fetch from, each with the highest position that it has reported. One is removed if
+   * it lacks the entry needed next, or does not reply (rule 2).
+   */
   private final Map<MemberId, Position> ahead = new TreeMap<>();
+
+  /** The outstanding fetch; null if there is none (rule 2). */
   private @Nullable PendingFetch pending;
+
   private final FetchPace pace;
+
+  /**
+   * The highest position that any replica has reported; it never decreases. The reply to a read may
+   * report one that is only accepted.
+   */
   private Position furthest = Position.ZERO;
+
+  /** The latest position at which an entry accepted here has waited for its commit notice. */
   private Position awaited = Position.ZERO;
+
+  /**
+   * The journal sequence that must be synced before a snapshot is begun or installed (rule 4): that
+   * of this start's first batch, and later that of the last installation.
+   */
   private long replayMark;
+
+  /** The tick until which a fetch may wait for the commit notice of {@link #awaited}. */
   private long awaitedUntil;
+
+  /**
+   * The snapshot that is being fetched, or is complete and waits for {@link #replayMark}; null if
+   * there is none (rules 3 and 4).
+   */
   private @Nullable SnapshotStaging staging;
 
   public Learner(ReplicaContext context) {

@@ -21,8 +21,14 @@ import java.util.Optional;
 public final class SnapshotStaging {
   private final Footing footing;
   private final EntryRules rules;
+
+  /** The position of the entry that is needed next (rule 1). */
   private Position next;
+
+  /** The tag of the last entry that was added; empty before the first. */
   private Optional<ProposalTag> tag = Optional.empty();
+
+  /** Whether the cut that the footing names has arrived; always true for a bootstrap (rule 2). */
   private boolean cutSeen;
 
   public SnapshotStaging(Footing footing) {

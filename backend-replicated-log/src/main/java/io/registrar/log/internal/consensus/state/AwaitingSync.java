@@ -13,7 +13,9 @@ import java.util.List;
 public final class AwaitingSync<T> {
   private record Waiting<T>(long mark, T item) {}
 
+  /** Each item with the journal sequence that must be synced first; 0 if it needs no sync. */
   private final Deque<Waiting<T>> queue = new ArrayDeque<>();
+
   private final Journal journal;
 
   public AwaitingSync(Journal journal) {

@@ -32,12 +32,26 @@ public final class ChosenLog {
   private final AwaitingSync<Delivery> deliveries;
   // Apart from the other deliveries, which would wait behind a truncation for its sync.
   private final AwaitingSync<Delivery> truncations;
+
+  /** The entries learned or staged since {@link #takeLearned}. They decide waiting proposals. */
   private final List<Delivery.Chosen> learned = new ArrayList<>();
+
+  /** Null until the replica has a log. */
   private @Nullable Footing footing;
+
+  /** The entry rules after all entries through {@link #chosen}; null until there is a log. */
   private @Nullable EntryRules rules;
+
+  /** The last position that is known to be chosen (rule 1); zero if none is. */
   private Position chosen = Position.ZERO;
+
+  /** The tag of the entry at {@link #chosen}; empty while the log has no chosen entry. */
   private Optional<ProposalTag> tag = Optional.empty();
+
+  /** The latest vote at {@link #next}; empty if there is none (rule 2). */
   private Optional<Vote> accepted = Optional.empty();
+
+  /** Whether a record in the journal states or implies {@link #chosen}. It need not be synced. */
   private boolean chosenIsWritten = true;
 
   ChosenLog(Journal journal, AwaitingSync<Delivery> deliveries) {

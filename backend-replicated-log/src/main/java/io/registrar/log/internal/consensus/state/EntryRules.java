@@ -27,8 +27,20 @@ public final class EntryRules {
   private long epoch;
   private long version;
   private Membership membership;
+
+  /** The membership that the last change replaced; empty if none has changed since the base. */
   private Optional<Membership> before = Optional.empty();
+
+  /**
+   * Where the log begins according to the last cut that took effect, or else to the base. A new
+   * snapshot must begin later.
+   */
   private Position begin;
+
+  /**
+   * The snapshot whose chunks are arriving, and how many have (rule 4); null if there is none. Its
+   * cut or a new epoch ends it.
+   */
   private @Nullable Snapshot open;
 
   /** Starts from the state that the base records. */

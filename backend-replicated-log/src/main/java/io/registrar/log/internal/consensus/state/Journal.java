@@ -17,11 +17,17 @@ import java.util.function.LongSupplier;
  * </ol>
  */
 public final class Journal {
+  /** The records of the current step (rule 1). */
   private final List<DurableRecord> batch = new ArrayList<>();
+
   private final SyncBacklog backlog;
   private final LongSupplier now;
   private boolean batchNeedsSync;
+
+  /** The number of the last batch that has ended and needed a sync; 0 if none (rule 1). */
   private long sequence;
+
+  /** The highest sequence number that was reported as synced; 0 if none (rule 2). */
   private long persisted;
 
   Journal(ReplicaConfig config, LongSupplier now) {

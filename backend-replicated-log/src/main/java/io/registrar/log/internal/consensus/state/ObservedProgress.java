@@ -26,7 +26,10 @@ import java.util.TreeMap;
 public final class ObservedProgress {
   private static final int MAX_TRACKED = 128;
 
+  /** The most progress that was observed of each incarnation (rules 1 and 4). */
   private final SortedMap<Member, DurableProgress> seen = new TreeMap<>();
+
+  /** The members whose observed progress has changed since it was last written (rule 2). */
   private final Set<Member> unwritten = new LinkedHashSet<>();
 
   /** Merges an observation. Of two starts with the same number, the first one seen is kept. */

@@ -45,9 +45,17 @@ public final class Outbox {
 
   private final ReplicaConfig config;
   private final Journal journal;
+
+  /** The messages that are not released yet, in the order of sending (rules 1 and 4). */
   private final AwaitingSync<Addressed> waiting;
+
+  /** The newest version that each peer supports, according to its last message (rule 3). */
   private final SortedMap<MemberId, ProtocolVersion> peerVersions = new TreeMap<>();
+
+  /** The messages to this replica that need wait no longer, until it takes them. */
   private final List<Message> toSelf = new ArrayList<>();
+
+  /** The messages to peers that need wait no longer. They leave with this step's output. */
   private final List<Addressed> outbound = new ArrayList<>();
 
   Outbox(ReplicaConfig config, Journal journal) {

@@ -16,8 +16,16 @@ public final class PendingCuts {
   private record Cut(Footing footing, long mark, long learned) {}
 
   private final Journal journal;
+
+  /** Null if no cut is pending. */
   private @Nullable Cut oldest;
+
+  /** The newest cut after {@link #oldest}; null if there is none. */
   private @Nullable Cut newer;
+
+  /**
+   * A running count of the entry bytes learned while a cut was pending. Only differences matter.
+   */
   private long learned;
 
   PendingCuts(Journal journal) {

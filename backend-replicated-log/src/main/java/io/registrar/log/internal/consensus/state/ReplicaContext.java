@@ -28,18 +28,34 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   public final ReplicaConfig config;
   public final RandomSource entropy;
   public final Member self;
+
+  /** This process start. It changes once, when {@link #recordStartProgress} completes it. */
   private Start start;
+
   public final Journal journal;
   public final AwaitingSync<Delivery> deliveries;
   public final Outbox outbox;
   public final ChosenLog log;
   public final ObservedProgress observations = new ObservedProgress();
+
+  /** The ids that were heard as learners, up to a limit. None is ever removed. */
   private final SortedSet<MemberId> learners = new TreeSet<>();
+
   private Phase phase = Phase.EMPTY;
+
+  /** Empty until the replica begins or joins an ensemble, or remembers one. */
   private Optional<EnsembleId> ensemble = Optional.empty();
+
+  /** The progress that every message shows (rule 2 of {@link Outbox}). */
   private DurableProgress syncedProgress = DurableProgress.NONE;
+
+  /** The ticks since this replica was restored. It is the core's only clock. */
   private long now;
+
+  /** How many tags this process start has issued. */
   private long lastTag;
+
+  /** Delivers the stop or the request for a reset. It does nothing until there is one. */
   private Runnable stopReport = () -> {};
 
   public ReplicaContext(ReplicaConfig config, RandomSource entropy, Member self, Start start) {

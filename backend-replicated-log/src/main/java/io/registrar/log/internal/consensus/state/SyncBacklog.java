@@ -25,9 +25,17 @@ final class SyncBacklog {
   private record Write(long mark, long bytes, long at) {}
 
   private final ReplicaConfig config;
+
+  /** The records that await a sync, oldest first, each with its journal sequence and its tick. */
   private final Deque<Write> writes = new ArrayDeque<>();
+
+  /** The size of {@link #writes}: their entries, and {@link #RECORD_BYTES} for each (rule 3). */
   private long bytes;
+
+  /** The journal sequence of the last record that nothing may run ahead of; 0 if none (rule 1). */
   private long barrier;
+
+  /** The tick of the last report of a sync, even one that repeated its sequence (rule 2). */
   private long syncedAt;
 
   SyncBacklog(ReplicaConfig config) {

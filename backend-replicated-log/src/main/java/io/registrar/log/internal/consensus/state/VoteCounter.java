@@ -22,6 +22,8 @@ import java.util.TreeMap;
 public final class VoteCounter {
   private final Membership membership;
   private final ObservedProgress observations;
+
+  /** By voter, the progress that it has shown with its vote or since (rules 2 and 3). */
   private final SortedMap<Member, DurableProgress> votes = new TreeMap<>();
 
   public VoteCounter(Membership membership, ObservedProgress observations) {

@@ -17,6 +17,8 @@ import java.util.Optional;
  */
 public final class WireReader {
   private final Bytes input;
+
+  /** The offset of the next byte to read. */
   private int at;
 
   public WireReader(Bytes input) {

@@ -13,6 +13,8 @@ public final class WireWriter {
   private static final int TAIL_BYTES = 128;
 
   private byte[] buffer = new byte[512];
+
+  /** How many bytes of the buffer are written. */
   private int size;
 
   public WireWriter u8(int value) {
