@@ -132,10 +132,10 @@
     <test.jvms>1</test.jvms>
     <!-- The same for the modules whose ordinary tests wait much, while their slow ones need the machine. -->
     <test.jvms.unlessSlow>2</test.jvms.unlessSlow>
-    <test.jvms.ofTheApi>3</test.jvms.ofTheApi>
+    <test.jvms.ofTheApi>4</test.jvms.ofTheApi>
+    <test.jvms.ofTheMaster>2</test.jvms.ofTheMaster>
     <!-- The same for the modules whose ordinary tests take less time than the start of a second JVM. -->
     <test.jvms.ifSlow>1</test.jvms.ifSlow>
-    <test.jvms.ofTheMaster>1</test.jvms.ofTheMaster>
     <!-- The same for a module whose tests measure under -Pfull, and must then run alone. -->
     <test.jvms.unlessMeasuring>2</test.jvms.unlessMeasuring>
 

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A main class's constants are made before {@code main} can set up its logging. */
+@Tag("slow")
 class DeclarationsTest {
   @Test
   @Timeout(300)

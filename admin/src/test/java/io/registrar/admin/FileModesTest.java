@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may read the files that hold records. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class FileModesTest {
   @TempDir private Path work;
 
   @ParameterizedTest
   @ValueSource(strings = {"replicated_log", "leveldb"})
-  @Tag("slow")
   void onlyTheOwnerReachesNewFilesWithRecords(String storage) throws Exception {
     run(storage);
 

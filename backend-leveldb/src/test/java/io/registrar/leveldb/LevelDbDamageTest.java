@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class LevelDbDamageTest {
   }
 
   @Test
+  @Tag("slow")
   void aTornTailThatWasNeverAcknowledgedIsCutOff() throws Exception {
     // As after a power loss: the mark is behind, and the log's end is what got written of it.
     Path files = TestStores.files(whole);

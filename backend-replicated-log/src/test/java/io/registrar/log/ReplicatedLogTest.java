@@ -66,6 +66,7 @@ class ReplicatedLogTest {
   }
 
   @Test
+  @Tag("slow")
   void readsFromTheFirstKeptEntryDuringTruncations() throws Exception {
     try (ReplicatedLog log = open()) {
       LogWriter writer = log.writer("test", CALL);

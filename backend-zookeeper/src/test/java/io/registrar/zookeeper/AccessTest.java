@@ -20,12 +20,14 @@ import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.ZKUtil;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZooKeeper's nodes inherit no ACL, so each place that creates one must give it. */
+@Tag("slow")
 class AccessTest {
   @TempDir private static Path directory;
   @AutoClose private static EmbeddedServer server;

@@ -18,10 +18,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A session of a registry that is too large to be listed at the takeover. */
+@Tag("slow")
 class LazyTakeoverTest {
   private static final int RECORDS = 4_000;
 

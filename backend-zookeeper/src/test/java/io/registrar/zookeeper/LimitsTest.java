@@ -18,9 +18,11 @@ import java.util.List;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The largest batches, in the shapes that take most on the wire. */
+@Tag("slow")
 class LimitsTest {
   @AutoClose private static TestingServer server;
 

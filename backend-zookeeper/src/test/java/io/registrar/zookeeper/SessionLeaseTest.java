@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each step of the argument for one holder that {@link SessionLease} gives. */
 @Timeout(300)
+@Tag("slow")
 class SessionLeaseTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration ENDLESS = Duration.ofHours(1);
@@ -85,7 +86,6 @@ class SessionLeaseTest {
    */
   @ParameterizedTest
   @CsvSource({"1, PT1H", "13, PT1H", "13, PT0.2S"})
-  @Tag("slow")
   void aLeaseWhoseLastAnswerIsLateEndsBeforeTheStandbyWrites(int late, Duration standbys)
       throws Exception {
     // A slow machine can cost the leader its lease before the late answer, which shows nothing.

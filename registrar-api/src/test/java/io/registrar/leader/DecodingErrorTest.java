@@ -16,12 +16,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A new version of a type throws an {@code Error} for some of the stored records. */
+@Tag("slow")
 class DecodingErrorTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final RecordType<Old> OLD = RecordType.json("job", Old.class, Old::id);

@@ -30,6 +30,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -308,6 +309,7 @@ class LeaderElectorTest {
   }
 
   @Test
+  @Tag("slow")
   void closedAtAnyMomentItLeavesNothingBehind() throws Exception {
     for (int moment = 0; moment < 60; moment++) {
       RecordingMaster master = new RecordingMaster();

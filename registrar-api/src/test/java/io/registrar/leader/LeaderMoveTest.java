@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An elector that moves its registry and keeps leading. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class LeaderMoveTest {
   private static final RegistryMove.Place PLACE = new RegistryMove.Place("next", "--registry=next");
 
@@ -96,7 +97,6 @@ class LeaderMoveTest {
   }
 
   @Test
-  @Tag("slow")
   void aTargetWhoseElectionIsTakenIsRefusedWithTheWaysOut() throws Exception {
     try (Storage other = target.open()) {
       other.election().campaign(new Candidate("other", ""), Duration.ofSeconds(30)).orElseThrow();

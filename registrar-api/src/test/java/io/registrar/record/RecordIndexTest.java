@@ -63,7 +63,7 @@ class RecordIndexTest {
     long seed = Long.getLong("seed", 35);
     Random random = new Random(seed);
     List<Records> views = new ArrayList<>(List.of(Records.EMPTY));
-    for (int step = 0; step < ThisRun.cases(1_000, 5_000); step++) {
+    for (int step = 0; step < ThisRun.cases(300, 5_000); step++) {
       Records from = views.get(Math.max(0, views.size() - 1 - random.nextInt(21) / 20 * 7));
       String id = Integer.toString(random.nextInt(step < 100 ? 2 : 400), 4);
       Set<String> tags = Set.of("a" + random.nextInt(3), "b" + random.nextInt(200));

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The election built on a compare-and-set cell passes the kit's rules over a network. */
+@Tag("slow")
 class CellElectionRulesTest {
   @AutoClose private static WireServer server;
 
@@ -29,7 +30,6 @@ class CellElectionRulesTest {
     assertThat(BrokenStoragesTest.run(Kit.class, CellWireProvider.class, rule)).isEmpty();
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"8.1", "8.2"})
   void itIsAcceptedOverTime(String rule) {

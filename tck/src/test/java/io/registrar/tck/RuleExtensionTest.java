@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -84,6 +85,7 @@ class RuleExtensionTest {
   }
 
   @Test
+  @Tag("slow")
   void aTestOnABusyMachineIsNeitherPassedNorInapplicable() throws Exception {
     assertThat(
             BrokenStoragesTest.runOnce(RunsOutOfTimeOnce.class, PlainStorageProvider.class, "2.5"))

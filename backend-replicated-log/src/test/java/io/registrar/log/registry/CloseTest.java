@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Closing unblocks calls that wait for other members, whatever their timeout. */
 @Timeout(240)
+@Tag("slow")
 class CloseTest {
   private static final Duration CALL = TestEnsemble.CALL;
   private static final Duration LONG = Duration.ofMinutes(10);
@@ -104,7 +105,6 @@ class CloseTest {
   }
 
   /** The waits for the commit in flight and for the replica must not add up. */
-  @Tag("slow")
   @Test
   void aCloseWaitsForADiskThatHangsNoLongerThanItsReplicaDoes() throws Exception {
     CompletableFuture<Void> diskGoesOn = new CompletableFuture<>();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever reaches a member's port, three that run go on: no state changes, no memory is lost. */
 @Timeout(900)
+@Tag("slow")
 class HostileEnsembleTest {
   private static final Duration CALL = TestEnsemble.CALL;
   private static final long GROWTH = 32 << 20;

@@ -4,7 +4,6 @@ import static io.registrar.internal.expiry.Seeds.forEachSeed;
 import static io.registrar.internal.expiry.Seeds.pick;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.fixture.junit.Search;
 import io.registrar.internal.expiry.ExpirySimulation.Clocks;
 import io.registrar.internal.expiry.ExpirySimulation.End;
 import io.registrar.internal.expiry.ExpirySimulation.Term;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Rules 5 and 6 under any combination of faults. {@link LeasePromise} judges each loss of a living
  * lease, and {@link LeaseDeadline} each dead lease.
  */
+@Tag("slow")
 class CombinedFaultsTest {
   @Test
-  @Search
   void noCombinationBreaksThePromiseOrTheBound() {
     List<Integer> kept = new ArrayList<>();
     List<Integer> lost = new ArrayList<>();

@@ -4,7 +4,6 @@ import static io.registrar.internal.expiry.Seeds.forEachSeed;
 import static io.registrar.internal.expiry.Seeds.pick;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.fixture.junit.Search;
 import io.registrar.internal.expiry.ExpirySimulation.Clocks;
 import io.registrar.internal.expiry.ExpirySimulation.End;
 import io.registrar.internal.expiry.ExpirySimulation.Term;
@@ -15,12 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The rules of {@code docs/expiry-rules.md}, over {@linkplain Seeds seeded histories}. {@link
  * ExpiryOracle} checks at each removal that nothing goes early.
  */
+@Tag("slow")
 class ExpirySimulationTest {
 
   /** Each list holds for a whole history, because a stamp outlasts its term. */
@@ -34,13 +35,11 @@ class ExpirySimulationTest {
   private static final List<Clocks> RIGHT = List.of(Clocks.ONE_RIGHT, Clocks.TWO_RIGHT);
 
   @Test
-  @Search
   void nothingGoesEarlyWhileOneOfTwoClocksIsRight() {
     forEachSeed(500, random -> misbehave(simulation(random), pick(random, FAULTS), 12));
   }
 
   @Test
-  @Search
   void afterAConfirmedTimeOnlyWhatTheOperatorVouchedForGoesEarly() {
     forEachSeed(
         300,
@@ -48,7 +47,6 @@ class ExpirySimulationTest {
   }
 
   @Test
-  @Search
   void agentsAndDecisionsGoEarlyOnlyByALagThatNoLeaderHasSeen() {
     int[] expired = new int[2];
     forEachSeed(
@@ -63,7 +61,6 @@ class ExpirySimulationTest {
   }
 
   @Test
-  @Search
   void aRecordThatIsPutAgainGoesAgain() {
     forEachSeed(
         30,
@@ -76,7 +73,6 @@ class ExpirySimulationTest {
   }
 
   @Test
-  @Search
   void noWorkerLosesALeaseThatItCouldNotRenew() {
     forEachSeed(
         100,
@@ -94,7 +90,6 @@ class ExpirySimulationTest {
   }
 
   @Test
-  @Search
   void hiccupsKeepNoDeadWorker() {
     forEachSeed(
         30,
@@ -111,20 +106,17 @@ class ExpirySimulationTest {
   }
 
   @Test
-  @Search
   void aBacklogOfRemovalsTakesNoLivingLeaseAndKeepsNoDeadOne() {
     withBacklog(55_000, With.SHARED_THREADS, With.MASS_DEATH);
   }
 
   @Test
-  @Search
   void burstsOfOperationsTakeNoLivingLeaseAndKeepNoDeadOne() {
     // Two bursts of 15 s may follow each other within an extension, which then lasts 7 s more.
     withBacklog(45_000, With.WORKERS, With.SHARED_THREADS, With.BURSTS);
   }
 
   @Test
-  @Search
   void aQueueThatStaysLongKeepsNoDeadWorkerForEver() {
     withBacklog(75_000, With.WORKERS, With.LONG_QUEUE);
   }
@@ -150,7 +142,6 @@ class ExpirySimulationTest {
   }
 
   @Test
-  @Search
   void whatIsDueGoesAlsoWhenTermsAreShort() {
     forEachSeed(
         30,

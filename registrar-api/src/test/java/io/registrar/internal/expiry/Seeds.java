@@ -2,7 +2,6 @@ package io.registrar.internal.expiry;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.registrar.fixture.junit.ThisRun;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -19,7 +18,7 @@ final class Seeds {
   private Seeds() {}
 
   static void forEachSeed(int usually, Consumer<Random> history) {
-    long count = Long.getLong("expiry.count", ThisRun.cases(usually / 5, usually));
+    long count = Long.getLong("expiry.count", usually);
     for (long seed = FIRST; seed < FIRST + count; seed++) {
       LIBRARY.setLevel(Level.ERROR);
       try {

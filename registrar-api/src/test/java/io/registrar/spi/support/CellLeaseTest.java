@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The argument for one holder on the real clock, which the simulation replaces with its own. */
 @Timeout(300)
+@Tag("slow")
 class CellLeaseTest {
   private static final Candidate A = new Candidate("a", "http://a");
   private static final Candidate B = new Candidate("b", "http://b");

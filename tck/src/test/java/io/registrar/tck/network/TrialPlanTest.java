@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class TrialPlanTest {
   private static final Set<SpiCall> CALLS = SpiCall.COMMIT.to(SpiCall.COMMIT_LARGE_VALUES);
   private static final Set<Fate> FAULTS = Fate.REQUEST_WAITS.to(Fate.SILENT_AFTER);

@@ -2,10 +2,9 @@ package io.registrar.log.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.fixture.junit.Search;
-import io.registrar.fixture.junit.ThisRun;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -13,9 +12,9 @@ import org.junit.jupiter.api.Timeout;
 class SyncOrderTest {
   private static final int FEW = 50;
   private static final long FROM = Long.getLong("sync.from", 1);
-  private static final int SEEDS = Integer.getInteger("sync.seeds", ThisRun.cases(FEW, 500));
+  private static final int SEEDS = Integer.getInteger("sync.seeds", 500);
 
-  @Search
+  @Tag("slow")
   @Test
   @Timeout(600)
   void nothingLeavesBeforeItsSync() {

@@ -2,8 +2,6 @@ package io.registrar.log.sim.endurance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.fixture.junit.Search;
-import io.registrar.fixture.junit.ThisRun;
 import io.registrar.log.sim.oracle.Violation;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,10 +18,10 @@ import org.junit.jupiter.api.Test;
  */
 class EnduranceTest {
   private static final long FROM = Long.getLong("endurance.from", 1);
-  private static final long SEEDS = Long.getLong("endurance.seeds", ThisRun.cases(3, 150));
+  private static final long SEEDS = Long.getLong("endurance.seeds", 150);
 
   @Test
-  @Search
+  @Tag("slow")
   void theLeaderStaysAndCommitsWhileTheHardshipsLast() {
     List<String> failures =
         LongStream.range(FROM, FROM + SEEDS)

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class FailoverTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 
   @TempDir private Path directory;
 
-  @Tag("slow")
   @Test
   void onlyAgentsThatDoNotReregisterAreMarkedUnreachable() throws Exception {
     withAgents(4);

@@ -15,10 +15,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class PrometheusTest {
   private static final Pattern SAMPLE =
       Pattern.compile("([a-z_]+)(\\{([a-z_]+=\"[-a-zA-Z_.0-9+]*\",?)+})? (NaN|[-+.0-9E]+)");

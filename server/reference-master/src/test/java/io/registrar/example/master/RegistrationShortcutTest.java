@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The usual registration bypasses the router. {@code /agent?id=} does not, so the two can be
  * compared.
  */
+@Tag("slow")
 class RegistrationShortcutTest {
   private static final String HEAD =
       "PUT /agents/a1 HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + AGENT.length() + "\r\n";
