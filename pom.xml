@@ -953,6 +953,7 @@
       <properties>
         <!-- A guard is mostly lost with one call or one condition. The condition of a filter is what a lambda returns. -->
         <mutators>VOID_METHOD_CALLS,NON_VOID_METHOD_CALLS,REMOVE_CONDITIONALS,TRUE_RETURNS,CONDITIONALS_BOUNDARY,MATH</mutators>
+        <excludedGroups>slow,full</excludedGroups>
       </properties>
       <build>
         <plugins>
@@ -972,7 +973,6 @@
               <failWhenNoMutations>false</failWhenNoMutations>
               <parseSurefireConfig>false</parseSurefireConfig>
               <parseSurefireArgLine>false</parseSurefireArgLine>
-              <excludedGroups>slow,full</excludedGroups>
               <!-- Each mutant that hangs costs a new JVM, and each survivor repeats the searches. -->
               <jvmArgs>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Xmx512m,-Dtest.excluded=slow</jvmArgs>
             </configuration>
