@@ -5,10 +5,13 @@ import java.util.regex.Pattern;
 
 /** Rewords Jackson's failure to sort a map, which advises a switch that records do not have. */
 final class IncomparableKeys {
-  /** Only the text tells this failure from others. Jackson 2.18 passes on that of a failed cast. */
+  /**
+   * Only the text tells this failure from others. Jackson 2.18 passes on that of a failed cast. A
+   * null key fails with the same words, but another type of key would not help there.
+   */
   private static final Pattern FAILURE =
       Pattern.compile(
-          "Cannot order Map entries by key of incomparable type `?([^`,]+)"
+          "Cannot order Map entries by key of incomparable type (?!\\[null\\])`?([^`,]+)"
               + "|class (\\S+) cannot be cast to class java\\.lang\\.Comparable");
 
   private IncomparableKeys() {}
