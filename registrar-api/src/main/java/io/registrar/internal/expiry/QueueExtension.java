@@ -42,15 +42,28 @@ record QueueExtension(long thresholdMillis, List<Wait> waits) {
 
   QueueExtension afterWait(long millis, long nowMillis) {
     // This wait must not revive one that was over before it began.
-    List<Wait> longer = new ArrayList<>(countingAt(nowMillis - millis));
-    longer.removeIf(it -> it.millis <= millis);
+    List<Wait> counting = countingAt(nowMillis - millis);
     long endedAtMillis = nowMillis + Math.floorMod(-nowMillis, STEP_MILLIS);
+    if (counting.size() == waits.size() && covers(millis, endedAtMillis)) {
+      return this; // as for most operations of a busy writer, which should not pay for a copy
+    }
+    List<Wait> longer = new ArrayList<>(counting);
+    longer.removeIf(it -> it.millis <= millis);
     if (longer.isEmpty()
         ? millis > harmlessMillis(thresholdMillis)
         : longer.get(longer.size() - 1).endedAtMillis < endedAtMillis) {
       longer.add(new Wait(millis, endedAtMillis));
     }
     return new QueueExtension(thresholdMillis, longer);
+  }
+
+  /** Whether such a wait is harmless, or one at least as long has ended in the same step. */
+  private boolean covers(long millis, long endedAtMillis) {
+    if (waits.isEmpty()) {
+      return millis <= harmlessMillis(thresholdMillis);
+    }
+    Wait last = waits.get(waits.size() - 1);
+    return millis <= last.millis && endedAtMillis == last.endedAtMillis;
   }
 
   /** The answer is safe once all waits that had begun at that moment have been noted. */

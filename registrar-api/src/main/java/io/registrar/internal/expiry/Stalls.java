@@ -113,9 +113,14 @@ public final class Stalls {
 
   private synchronized void noteQueued(long millis) {
     if (countsWaits) {
-      extensions.replaceAll((kind, it) -> it.afterWait(millis, clock.led()));
-      ignoredMillis =
-          extensions.values().stream().mapToLong(QueueExtension::ignoredMillis).min().orElse(0);
+      long nowMillis = clock.led();
+      long leastMillis = Long.MAX_VALUE;
+      for (Map.Entry<String, QueueExtension> kind : extensions.entrySet()) {
+        QueueExtension next = kind.getValue().afterWait(millis, nowMillis);
+        kind.setValue(next);
+        leastMillis = Math.min(leastMillis, next.ignoredMillis());
+      }
+      ignoredMillis = leastMillis;
     }
   }
 

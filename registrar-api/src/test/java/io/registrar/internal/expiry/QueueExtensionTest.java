@@ -9,6 +9,17 @@ class QueueExtensionTest {
   private static final long LED = 100_000;
 
   @Test
+  void aWaitThatChangesNothingCostsNoCopy() {
+    QueueExtension none = QueueExtension.none(1_000);
+    assertThat(none.afterWait(250, 5_010)).isSameAs(none);
+    QueueExtension extended = none.afterWait(400, 5_010);
+    assertThat(extended.afterWait(400, 5_020)).isSameAs(extended);
+    assertThat(extended.afterWait(3, 5_100)).isSameAs(extended);
+    assertThat(extended.afterWait(3, 5_101).waits()).hasSize(2);
+    assertThat(extended.afterWait(401, 5_020).millisAt(5_020)).isEqualTo(16 * 401);
+  }
+
+  @Test
   void oneLongWaitIsForgottenWhileTheQueueStaysBusy() {
     QueueExtension extension = QueueExtension.none(1_000);
     extension = extension.afterWait(45_000, LED);
