@@ -47,7 +47,7 @@ final class ConnectionMonitor {
     ReplicaStatus status = loop.status();
     Map<MemberId, PeerState> peers = network.counters().peers();
     Search search = Search.of(status, configured, peers);
-    loopback.ifPresent(it -> it.check(elsewhere(search.all(), peers)));
+    loopback.ifPresent(it -> it.check(() -> elsewhere(search.all(), peers)));
     unconnected.check(status.votes() ? search.missing() : Set.of(), now);
     majority.check(search, loopback.flatMap(LoopbackListener::warning), now);
   }

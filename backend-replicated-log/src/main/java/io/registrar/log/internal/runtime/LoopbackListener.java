@@ -6,6 +6,7 @@ import io.registrar.log.paxos.MemberId;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,10 +48,17 @@ final class LoopbackListener {
                 + " for all of them"));
   }
 
-  /** Takes the connections that this member has to each peer on another machine. */
-  void check(List<Reach> elsewhere) {
+  /**
+   * @param connections those that this member has to each peer on another machine; asked only while
+   *     they matter, since the answer takes a search of all network interfaces
+   */
+  void check(Supplier<List<Reach>> connections) {
+    if (forwarded) {
+      return;
+    }
+    List<Reach> elsewhere = connections.get();
     // One that got through shows that a proxy or a tunnel leads here, even after it has gone.
-    forwarded |= elsewhere.contains(Reach.ACCEPTED) || elsewhere.contains(Reach.BOTH);
+    forwarded = elsewhere.contains(Reach.ACCEPTED) || elsewhere.contains(Reach.BOTH);
     boolean warned = warns;
     warns = !forwarded && !elsewhere.isEmpty();
     if (warns && !warned) {

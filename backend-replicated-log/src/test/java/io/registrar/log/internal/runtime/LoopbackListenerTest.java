@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.registrar.log.LogCapture;
 import io.registrar.log.internal.transport.PeerState.Reach;
@@ -29,8 +30,8 @@ class LoopbackListenerTest {
     for (String number : List.of("127.0.1.1", "0:0:0:0:0:0:0:1")) {
       log.lines.clear();
       LoopbackListener listener = at(number).orElseThrow();
-      listener.check(List.of(Reach.NONE, Reach.NONE));
-      listener.check(List.of(Reach.DIALED, Reach.DIALED));
+      listener.check(() -> List.of(Reach.NONE, Reach.NONE));
+      listener.check(() -> List.of(Reach.DIALED, Reach.DIALED));
       assertThat(log.lines)
           .singleElement()
           .asString()
@@ -49,9 +50,9 @@ class LoopbackListenerTest {
   @Test
   void isQuietUntilAPeerIsElsewhere() throws IOException {
     LoopbackListener listener = at("127.0.0.1").orElseThrow();
-    listener.check(List.of());
+    listener.check(() -> List.of());
     assertThat(log.lines).isEmpty();
-    listener.check(List.of(Reach.DIALED));
+    listener.check(() -> List.of(Reach.DIALED));
     assertThat(listener.warning()).isPresent();
   }
 
@@ -59,10 +60,17 @@ class LoopbackListenerTest {
   void aPeerThatCameThroughAProxyEndsItForGood() throws IOException {
     for (Reach through : List.of(Reach.ACCEPTED, Reach.BOTH)) {
       LoopbackListener listener = at("127.0.0.1").orElseThrow();
-      listener.check(List.of(Reach.NONE, Reach.NONE));
-      listener.check(List.of(Reach.NONE, through));
-      listener.check(List.of(Reach.NONE, Reach.NONE));
+      listener.check(() -> List.of(Reach.NONE, Reach.NONE));
+      listener.check(() -> List.of(Reach.NONE, through));
+      listener.check(() -> List.of(Reach.NONE, Reach.NONE));
       assertThat(listener.warning()).isEmpty();
     }
+  }
+
+  @Test
+  void behindAProxyThePeersAreNotLocatedAgain() throws IOException {
+    LoopbackListener listener = at("127.0.0.1").orElseThrow();
+    listener.check(() -> List.of(Reach.BOTH));
+    listener.check(() -> fail("the network interfaces were searched again"));
   }
 }
