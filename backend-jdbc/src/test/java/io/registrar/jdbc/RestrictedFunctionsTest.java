@@ -22,7 +22,7 @@ class RestrictedFunctionsTest {
     for (String function : FUNCTIONS) {
       database.sql("revoke execute on function " + function + " from public");
     }
-    database.sql("revoke select on pg_am from public"); // every read names it for Pgpool
+    database.sql("revoke select on pg_cursors from public"); // every read names it for Pgpool
     assertWorks(database, Map.of("jdbc_user", user));
   }
 

@@ -21,9 +21,11 @@ final class PrimaryHint implements InvocationHandler {
   /**
    * With {@code allow_sql_comments}, Pgpool ignores the comment. But under no setting does it
    * balance or cache a query that names a system catalog. The server skips this subquery, because
-   * nothing refers to it.
+   * nothing refers to it. It still locks what it names until the transaction ends, so that is a
+   * view without a table. A {@code VACUUM FULL} of a table would wait for each snapshot, and other
+   * sessions would queue behind it.
    */
-  private static final String CATALOG = "unused as (select from pg_catalog.pg_am)";
+  private static final String CATALOG = "unused as (select from pg_catalog.pg_cursors)";
 
   private static final String RECURSIVE = "with recursive ";
 
