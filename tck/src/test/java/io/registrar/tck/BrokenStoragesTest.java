@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
 import io.registrar.fixture.checkout.Checkout;
+import io.registrar.spi.support.Deadline;
 import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.plain.ChosenStorageProvider;
 import io.registrar.tck.plain.ForgetfulPlainStorage;
@@ -13,6 +14,7 @@ import io.registrar.tck.plain.PlainStorageProvider;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
  */
 class BrokenStoragesTest {
   private static final int ATTEMPTS = 20;
+
+  /** A busy machine can take minutes for one attempt, and must not run into the test's timeout. */
+  private static final Duration REPEATED_FOR = Duration.ofMinutes(3);
 
   static Stream<Arguments> broken() {
     return KillMatrix.rows().stream().map(row -> Arguments.of(row.rule(), row.storage()));
@@ -75,9 +80,15 @@ class BrokenStoragesTest {
    * @throws MachineTooBusy if there is still no verdict
    */
   static List<Throwable> run(Class<? extends StorageTck> kit, Class<?> provider, String rule) {
+    return run(kit, provider, rule, Deadline.after(REPEATED_FOR));
+  }
+
+  /** As {@link #run}, but no repetition begins after the deadline. */
+  static List<Throwable> run(
+      Class<? extends StorageTck> kit, Class<?> provider, String rule, Deadline repetitions) {
     Failures failures = execute(provider, testsOf(kit, rule));
     for (int attempt = 1; failures.causes.isEmpty() && !failures.notRun.isEmpty(); attempt++) {
-      if (attempt == ATTEMPTS) {
+      if (attempt == ATTEMPTS || repetitions.hasPassed()) {
         throw failures.notRun.values().iterator().next();
       }
       failures =

@@ -3,11 +3,15 @@ package io.registrar.tck;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.spi.support.Deadline;
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.plain.PlainStorageProvider;
 import io.registrar.tck.report.TckReport;
 import io.registrar.tck.report.Verdict;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
@@ -96,6 +100,19 @@ class RuleExtensionTest {
     assertThat(report.headline()).contains("too busy: only 3,562 of 10,000 calls");
   }
 
+  @Test
+  @Tag("slow")
+  void aTestOnABusyMachineIsNotRepeatedAfterTheDeadline() {
+    int before = RunsOutOfTimeOnce.BUSY_RUNS.get();
+    Deadline passed = Deadline.after(Duration.ZERO);
+    assertThatThrownBy(
+            () ->
+                BrokenStoragesTest.run(
+                    RunsOutOfTimeOnce.class, PlainStorageProvider.class, "2.5", passed))
+        .isInstanceOf(MachineTooBusy.class);
+    assertThat(RunsOutOfTimeOnce.BUSY_RUNS).hasValue(before + 1);
+  }
+
   private static List<Throwable> run(Class<? extends StorageTck> kit) {
     return BrokenStoragesTest.run(kit, PlainStorageProvider.class, "2.5");
   }
@@ -146,6 +163,7 @@ class RuleExtensionTest {
   }
 
   static class RunsOutOfTimeOnce extends BrokenStoragesTest.KitOfTheBroken {
+    static final AtomicInteger BUSY_RUNS = new AtomicInteger();
     private boolean busy;
 
     @Override
@@ -157,6 +175,9 @@ class RuleExtensionTest {
     @BeforeEach
     void choose(TestInfo test) {
       busy = test.getDisplayName().contains("aDeletedRecordIsAbsent");
+      if (busy) {
+        BUSY_RUNS.incrementAndGet();
+      }
     }
   }
 }
