@@ -64,10 +64,10 @@ build_if_missing() {
   fi
 }
 
-# Whether a source is newer than the last build, which has made the program's jar anew.
+# Whether a source is newer than the last build. Maven leaves the program's jar alone if only a library has changed.
 changed() {
   [ -n "$(find "$root/$folder/src/main" "$root/registrar-api/src/main" "$root/admin/src/main" "$root"/tck*/src/main "$root"/backend-*/src/main \
-    -type f -newer "$jar")" ]
+    -type f -newer "$jar" -newer "$target/lib")" ]
 }
 
 build() {

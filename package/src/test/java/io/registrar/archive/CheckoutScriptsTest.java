@@ -100,9 +100,17 @@ class CheckoutScriptsTest {
     Files.createDirectory(target.resolve("lib"));
     assertThat(start().err()).isEmpty();
     Files.setLastModifiedTime(jar("0.2.0"), FileTime.from(Instant.EPOCH));
+    Files.setLastModifiedTime(target.resolve("lib"), FileTime.from(Instant.EPOCH));
     ProcessResult ran = start();
     assertThat(ran.err()).contains("the sources have changed since this was built");
     assertThat(ran.status()).isZero();
+  }
+
+  @Test
+  void aBuildThatReplacedOnlyALibraryIsCurrent() throws Exception {
+    Files.setLastModifiedTime(make(jar("0.2.0")), FileTime.from(Instant.EPOCH));
+    make(target.resolve("lib/registrar-api-0.2.0.jar"));
+    assertThat(start().err()).isEmpty();
   }
 
   @Test
