@@ -16,6 +16,11 @@ final class Disk {
   private final List<Bytes> synced = new ArrayList<>();
   private final List<Bytes> written = new ArrayList<>();
 
+  /** The entries in the first {@link #indexed} records, so that no read decodes all again. */
+  private final SortedMap<Position, Entry> found = new TreeMap<>();
+
+  private int indexed;
+
   void write(List<DurableRecord> records) {
     records.forEach(durable -> written.add(RecordCodec.encode(durable)));
   }
@@ -26,6 +31,8 @@ final class Disk {
   }
 
   void crash() {
+    found.clear();
+    indexed = 0;
     written.clear();
   }
 
@@ -44,8 +51,10 @@ final class Disk {
 
   /** The entry last written at each position from one through another, as a store would read it. */
   List<Entry> entries(Position from, Position through) {
-    SortedMap<Position, Entry> found = new TreeMap<>();
-    for (DurableRecord durable : records()) {
+    for (; indexed < synced.size() + written.size(); indexed++) {
+      DurableRecord durable =
+          decode(
+              indexed < synced.size() ? synced.get(indexed) : written.get(indexed - synced.size()));
       if (durable instanceof DurableRecord.Accepted it) {
         found.put(it.position(), it.vote().entry());
       } else if (durable instanceof DurableRecord.Learned it) {

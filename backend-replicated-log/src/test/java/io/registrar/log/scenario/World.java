@@ -82,6 +82,12 @@ final class World {
     site.start();
   }
 
+  /** Ends a place for good, with its disk. Its number may then be given to another. */
+  void scrap(MemberId id) {
+    site(id).wipe();
+    sites.remove(id);
+  }
+
   /** A second process under the number of a place, with an empty disk of its own. */
   void stray(MemberId id, SortedSet<MemberId> members) {
     Site stray = new Site(config(id, members), entropy, maker, wire, line -> note("stray " + line));

@@ -5,6 +5,7 @@ import io.registrar.log.internal.consensus.message.EnvelopeCodec;
 import io.registrar.log.internal.consensus.message.Message;
 import io.registrar.log.internal.consensus.model.DurableProgress;
 import io.registrar.log.internal.consensus.model.Observation;
+import io.registrar.log.internal.consensus.state.RecentMembers;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.wire.MalformedException;
@@ -12,8 +13,6 @@ import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Phase;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Checks that incoming messages are well-formed, from the claimed sender, and for this ensemble.
@@ -26,13 +25,14 @@ import java.util.TreeMap;
  * </ol>
  */
 final class MessageValidator {
+  /** A further member frees the entry of the one that was notified longest ago. */
   private static final int MAX_NOTIFIED = 1024;
 
   private final ReplicaContext context;
   private final ReplicaRoles roles;
 
   /** By member id, the tick before which it is sent no further notice of a rollback (rule 2). */
-  private final Map<MemberId, Long> nextNoticeAt = new TreeMap<>();
+  private final RecentMembers<Long> nextNoticeAt = new RecentMembers<>(MAX_NOTIFIED);
 
   MessageValidator(ReplicaContext context, ReplicaRoles roles) {
     this.context = context;
@@ -96,9 +96,7 @@ final class MessageValidator {
 
   /** A delayed message looks like a rollback, so the receiver makes the final check. */
   private void notifyRollback(Member from, DurableProgress seen) {
-    Long last = nextNoticeAt.get(from.id());
-    boolean due = last == null ? nextNoticeAt.size() < MAX_NOTIFIED : context.now() >= last;
-    if (due) {
+    if (context.now() >= nextNoticeAt.find(from.id()).orElse(0L)) {
       nextNoticeAt.put(from.id(), context.now() + context.timing().retry());
       context.send(from, new Message.RollbackNotice(new Observation(from, seen)));
     }

@@ -22,8 +22,10 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Phase;
 import io.registrar.log.paxos.Position;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -232,6 +234,20 @@ public final class Replica {
   /** The peers that catch up so slowly that they keep this replica from truncating. */
   public List<MemberId> holdingBack() {
     return roles.catchUpSender.holdingBack();
+  }
+
+  /**
+   * This replica, the voters, and the recently heard learners, in that order. Until it has a log,
+   * the configured members stand for the voters.
+   */
+  public List<MemberId> members() {
+    Set<MemberId> members = new LinkedHashSet<>(List.of(context.config.self()));
+    members.addAll(
+        context.log.exists()
+            ? context.log.membership().voters().keySet()
+            : context.config.members());
+    learners().keySet().forEach(learner -> members.add(learner.id()));
+    return List.copyOf(members);
   }
 
   /** The recently heard learners (non-voting replicas), each with its last learned position. */

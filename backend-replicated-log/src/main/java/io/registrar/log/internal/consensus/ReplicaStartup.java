@@ -66,7 +66,8 @@ final class ReplicaStartup {
             ? Optional.empty()
             : restored.held,
         restored.begun);
-    context.observations.restore(restored.observations);
+    context.observations.restore(
+        restored.observations, Optional.ofNullable(restored.rules).map(EntryRules::membership));
     restored.joined.flatMap(DurableRecord.Joined::ensemble).ifPresent(context::setEnsemble);
     roles.learner.restore(restored.staging);
     EntryRules rules = restored.rules;

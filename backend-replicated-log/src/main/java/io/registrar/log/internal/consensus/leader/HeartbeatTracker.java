@@ -29,6 +29,7 @@ final class HeartbeatTracker {
   /** Less than every round. */
   private static final long NO_QUORUM = -1;
 
+  /** Each further round frees the oldest. */
   private static final int MAX_ROUNDS = 512;
 
   private record Ack(DurableProgress progress, long round, long granted) {}

@@ -26,6 +26,7 @@ import java.util.TreeMap;
  * </ol>
  */
 public final class LeaderIdentityCheck {
+  /** A claim is freed if it is not repeated within four status intervals. */
   private static final int MAX_CLAIMS = Membership.MOST;
 
   private static final class Claim {
@@ -50,10 +51,7 @@ public final class LeaderIdentityCheck {
   private final ReplicaContext context;
   private final Acceptor acceptor;
 
-  /**
-   * By joining replica, its claim to the coordinator's id. A claim is dropped if it is not repeated
-   * within four status intervals.
-   */
+  /** By joining replica, its claim to the coordinator's id. */
   private final Map<Member, Claim> claims = new TreeMap<>();
 
   public LeaderIdentityCheck(ReplicaContext context, Acceptor acceptor) {

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * </ol>
  */
 public final class MemberReplacement {
+  /** Four status intervals of silence free the entry of a learner or an empty replica. */
   private static final int MAX_TRACKED = 64;
 
   /**

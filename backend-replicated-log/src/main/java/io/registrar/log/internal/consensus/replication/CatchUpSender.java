@@ -36,6 +36,7 @@ import java.util.TreeSet;
  * </ol>
  */
 public final class CatchUpSender {
+  /** A transfer is freed when its peer has caught up or falls silent; see {@link #transfers}. */
   private static final int MAX_TRANSFERS = 32;
 
   /**

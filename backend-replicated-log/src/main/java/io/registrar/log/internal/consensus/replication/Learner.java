@@ -35,6 +35,7 @@ public final class Learner {
   /** Ticks to wait for a commit notice, which the coordinator sends by its next tick. */
   private static final int COMMIT_NOTICE_TICKS = 2;
 
+  /** A source is freed when this replica has caught up with it, or it misses a fetch. */
   private static final int MAX_SOURCES = 64;
 
   private final ReplicaContext context;

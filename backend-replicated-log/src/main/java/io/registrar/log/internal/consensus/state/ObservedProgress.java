@@ -8,6 +8,7 @@ import io.registrar.log.paxos.Membership;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * </ol>
  */
 public final class ObservedProgress {
+  /** {@link #evictNonVoters} frees entries after each input, long before the table is full. */
   private static final int MAX_TRACKED = 128;
 
   /** The most progress that was observed of each incarnation (rules 1 and 4). */
@@ -87,9 +89,12 @@ public final class ObservedProgress {
     return all;
   }
 
-  /** Restores persisted observations. */
-  public void restore(List<Observation> observations) {
-    observations.forEach(this::merge);
-    unwritten.clear();
+  /**
+   * Restores persisted observations. The store also holds all that were evicted, and those come
+   * first. So the limit must wait until the last was read, or it would keep the voters out.
+   */
+  public void restore(List<Observation> observations, Optional<Membership> membership) {
+    observations.forEach(it -> seen.put(it.of(), of(it.of()).merge(it.progress())));
+    membership.ifPresent(this::evictNonVoters);
   }
 }

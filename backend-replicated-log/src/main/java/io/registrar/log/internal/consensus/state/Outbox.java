@@ -11,8 +11,6 @@ import io.registrar.log.paxos.MemberId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Outgoing messages. Those addressed to this replica bypass the network but follow the same rules.
@@ -27,7 +25,10 @@ import java.util.TreeMap;
  * </ol>
  */
 public final class Outbox {
+  /** A further peer frees the entry of the one that has been silent longest. */
   private static final int MAX_PEERS = 1024;
+
+  /** A sync frees the messages that have waited for it. */
   private static final int MAX_WAITING = 1024;
 
   private record Addressed(MemberId to, Message message) {}
@@ -50,7 +51,7 @@ public final class Outbox {
   private final AwaitingSync<Addressed> waiting;
 
   /** The newest version that each peer supports, according to its last message (rule 3). */
-  private final SortedMap<MemberId, ProtocolVersion> peerVersions = new TreeMap<>();
+  private final RecentMembers<ProtocolVersion> peerVersions = new RecentMembers<>(MAX_PEERS);
 
   /** The messages to this replica that need wait no longer, until it takes them. */
   private final List<Message> toSelf = new ArrayList<>();
@@ -81,16 +82,12 @@ public final class Outbox {
   }
 
   public void onMessage(Envelope envelope) {
-    MemberId peer = envelope.from().id();
-    if (peerVersions.size() < MAX_PEERS || peerVersions.containsKey(peer)) {
-      peerVersions.put(peer, envelope.version());
-    }
+    peerVersions.put(envelope.from().id(), envelope.version());
   }
 
   /** Whether the peer's last message showed support for this replica's newest version. */
   public boolean isCurrent(MemberId peer) {
-    ProtocolVersion shown = peerVersions.get(peer);
-    return shown != null && shown.has(config.version());
+    return peerVersions.find(peer).filter(shown -> shown.has(config.version())).isPresent();
   }
 
   /** Releases the messages whose records are synced. */
@@ -139,7 +136,7 @@ public final class Outbox {
   private ProtocolVersion versionFor(MemberId peer) {
     int newest = config.version().ordinal();
     ProtocolVersion lowest = ProtocolVersion.values()[Math.max(0, newest - 1)];
-    return ProtocolVersion.lower(config.version(), peerVersions.getOrDefault(peer, lowest));
+    return ProtocolVersion.lower(config.version(), peerVersions.find(peer).orElse(lowest));
   }
 
   /** Puts a message into the envelope of this replica. */

@@ -38,8 +38,8 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   public final ChosenLog log;
   public final ObservedProgress observations = new ObservedProgress();
 
-  /** The ids that were heard as learners, up to a limit. None is ever removed. */
-  private final SortedSet<MemberId> learners = new TreeSet<>();
+  /** The ids last heard as learners. A further one frees the entry of the one silent longest. */
+  private final RecentMembers<Phase> learners = new RecentMembers<>(Membership.MOST);
 
   private Phase phase = Phase.EMPTY;
 
@@ -167,15 +167,13 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
 
   /** Adds a learner outside the membership to the peers that receive statuses and heartbeats. */
   public void addLearner(MemberId learner) {
-    if (learners.size() < Membership.MOST) {
-      learners.add(learner);
-    }
+    learners.put(learner, Phase.LEARNING);
   }
 
   /** All known members except this one. */
   public SortedSet<MemberId> peers() {
     SortedSet<MemberId> peers = new TreeSet<>(config.members());
-    peers.addAll(learners);
+    peers.addAll(learners.ids());
     if (log.exists()) {
       peers.addAll(log.membership().voters().keySet());
     }

@@ -30,9 +30,16 @@ public record ReplicaConfig(
   /** Rejects a member set that is too large or omits this replica. */
   public ReplicaConfig {
     members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
-    if (!members.contains(self) || members.size() > Membership.MOST) {
+    if (!members.contains(self)) {
+      throw new IllegalArgumentException(self + " is not among the members " + members);
+    }
+    if (members.size() > Membership.MOST) {
       throw new IllegalArgumentException(
-          self + " is not among the members " + members + ", or there are too many");
+          "a log has at most "
+              + Membership.MOST
+              + " members, but "
+              + members.size()
+              + " are listed; leave out those that were removed");
     }
   }
 
