@@ -11,24 +11,22 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Periodically sends the other members the latest known address of every member, and the address of
- * this member's master and whether it would refuse to lead. A member that was down while another
+ * Periodically sends the other members the latest known addresses of the members, and the address
+ * of this member's master and whether it would refuse to lead. A member that was down while another
  * moved thus learns the new address when it returns. The log's safety does not depend on this.
  * Thread-safe.
  */
 final class AddressGossip {
 
-  /** Larger than any ensemble. */
+  /** Larger than any ensemble. A further member frees the entry of the one silent longest. */
   private static final int MAX_MEMBERS = 64;
 
   /** The first byte of the note. Other kinds of note use lower values. */
@@ -37,11 +35,16 @@ final class AddressGossip {
   /** Decoders of other kinds of note read this as an impossible string length, and reject it. */
   private static final int INVALID_STRING_LENGTH = 0xFFFF;
 
+  private record Master(String address, boolean refuses) {}
+
   private final AddressBook book;
   private final Supplier<Collection<MemberId>> others;
   private final BiConsumer<MemberId, byte[]> send;
-  private final Map<MemberId, String> masters = new ConcurrentHashMap<>();
-  private final Set<MemberId> refusing = ConcurrentHashMap.newKeySet();
+
+  /** By member, in the order of their last notes. Guarded by this. */
+  private final Map<MemberId, Master> masters = new LinkedHashMap<>();
+
+  private volatile Optional<MemberId> self = Optional.empty();
   private volatile String ownMaster = "";
   private volatile BooleanSupplier refuses = () -> false;
 
@@ -55,12 +58,13 @@ final class AddressGossip {
   /** Sets the address of this member's master. */
   void setMaster(MemberId self, String address) {
     ownMaster = address;
-    masters.put(self, address);
+    this.self = Optional.of(self);
   }
 
   /** The address of a member's master, if the member has announced it. */
   Optional<String> masterOf(MemberId member) {
-    return Optional.ofNullable(masters.get(member)).filter(address -> !address.isEmpty());
+    String address = self.equals(Optional.of(member)) ? ownMaster : master(member).address();
+    return Optional.of(address).filter(it -> !it.isEmpty());
   }
 
   void refuseWhile(BooleanSupplier condition) {
@@ -68,7 +72,21 @@ final class AddressGossip {
   }
 
   boolean wouldRefuse(MemberId member) {
-    return refusing.contains(member);
+    return master(member).refuses();
+  }
+
+  private synchronized Master master(MemberId member) {
+    return masters.getOrDefault(member, new Master("", false));
+  }
+
+  private synchronized void heard(MemberId member, Master announced) {
+    // A restarting member announces no master yet; keep its last address for diagnosis.
+    String address = announced.address().isEmpty() ? master(member).address() : announced.address();
+    masters.remove(member);
+    masters.put(member, new Master(address, announced.refuses()));
+    if (masters.size() > MAX_MEMBERS) {
+      masters.remove(masters.keySet().iterator().next());
+    }
   }
 
   /** Called each second. Sends even what has not changed: a member may have just restarted. */
@@ -84,22 +102,15 @@ final class AddressGossip {
         return;
       }
       String master = in.readUTF();
-      Map<MemberId, AddressBook.DatedAddress> addresses = new TreeMap<>();
-      for (int left = Math.min(MAX_MEMBERS, in.readUnsignedShort()); left > 0; left--) {
+      Map<MemberId, AddressBook.DatedAddress> addresses = new LinkedHashMap<>();
+      // Releases up to 1.6.0 send any number, and those of the newest members last.
+      for (int left = in.readUnsignedShort(); left > 0; left--) {
         MemberId about = new MemberId(in.readUnsignedShort());
         long since = in.readLong();
         addresses.put(about, new AddressBook.DatedAddress(MemberAddress.read(in.readUTF()), since));
       }
-      // A restarting member announces no master yet; keep its last address for diagnosis.
-      if (!master.isEmpty() && (masters.size() < MAX_MEMBERS || masters.containsKey(from))) {
-        masters.put(from, master);
-      }
       // Earlier releases end the note before this byte, and ignore it.
-      if (in.read() == 1 && (refusing.size() < MAX_MEMBERS || refusing.contains(from))) {
-        refusing.add(from);
-      } else {
-        refusing.remove(from);
-      }
+      heard(from, new Master(master, in.read() == 1));
       addresses.forEach(book::merge);
     } catch (IOException | IllegalArgumentException e) {
       return; // malformed, or another kind of note

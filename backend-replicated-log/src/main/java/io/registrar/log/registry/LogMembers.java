@@ -171,15 +171,14 @@ final class LogMembers {
 
   private String describeLearner(MemberId member) {
     Position end = log.status().chosen();
-    return memberReports.peers().entrySet().stream()
-        .filter(peer -> peer.getKey().id().equals(member))
-        .findFirst()
+    return memberReports
+        .positionOfRunning(member)
         .map(
-            peer ->
+            position ->
                 "waiting until member "
                     + member.value()
                     + " has caught up: it is at position "
-                    + peer.getValue().value()
+                    + position.value()
                     + " of "
                     + end.value())
         .orElseGet(

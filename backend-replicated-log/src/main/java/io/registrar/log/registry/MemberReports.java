@@ -74,6 +74,17 @@ final class MemberReports {
     }
   }
 
+  /** The position of the process that has this id now, and not of a removed one that had it. */
+  Optional<Position> positionOfRunning(MemberId id) {
+    ReplicaStatus status = log.status();
+    return peers().entrySet().stream()
+        .filter(peer -> peer.getKey().id().equals(id))
+        .filter(
+            peer -> status.base().filter(base -> isAlive(peer.getKey(), base, status)).isPresent())
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
   /**
    * Finds the member that is to lead next.
    *

@@ -22,7 +22,9 @@ final class PeerClocks {
 
   private static final int BYTES = Integer.BYTES + Long.BYTES;
 
-  /** A member that has been silent this long may have been removed. */
+  /**
+   * A member that has been silent this long may have been removed. The next note frees its sample.
+   */
   private static final Duration VALID = Duration.ofMinutes(5);
 
   private final Clock own;
@@ -44,6 +46,7 @@ final class PeerClocks {
   void onNote(MemberId from, Bytes note) {
     ByteBuffer bytes = ByteBuffer.wrap(note.toArray());
     if (bytes.remaining() == BYTES && bytes.getInt() == MARK) {
+      samples.values().removeIf(one -> one.age().compareTo(VALID) >= 0);
       samples.put(from, new Sample(Instant.ofEpochMilli(bytes.getLong()), System.nanoTime()));
     } else if (LeaderAnnouncer.announcesLeader(note)) {
       send.accept(from, ByteBuffer.allocate(BYTES).putInt(MARK).putLong(own.millis()).array());

@@ -8,6 +8,9 @@ import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.support.Deadline;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +57,41 @@ class AddressGossipTest {
     sent.forEach(note -> reader.onNote(ONE, Bytes.of(note)));
 
     assertThat(reader.masterOf(ONE)).contains("http://one");
+  }
+
+  @Test
+  void formerMastersMakeRoomForThePresentOnes() {
+    teller.setMaster(ONE, "http://one");
+    teller.refuseWhile(() -> true);
+    teller.broadcast();
+    AddressGossip reader = news(new AddressBook());
+    reader.setMaster(TWO, "http://two");
+
+    for (int id = 3; id <= 200; id++) {
+      reader.onNote(new MemberId(id), Bytes.of(sent.get(0)));
+    }
+
+    assertThat(reader.masterOf(new MemberId(200))).contains("http://one");
+    assertThat(reader.wouldRefuse(new MemberId(200))).isTrue();
+    assertThat(reader.masterOf(TWO)).contains("http://two");
+    assertThat(reader.masterOf(new MemberId(3))).isEmpty();
+  }
+
+  @Test
+  void theLongListOfAnEarlierReleaseIsReadToItsEnd() throws IOException {
+    ByteArrayOutputStream note = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(note);
+    out.write(new byte[] {4, -1, -1, 0, 0, 0, 100});
+    for (int id = 1; id <= 100; id++) {
+      out.writeShort(id);
+      out.writeLong(id);
+      out.writeUTF("host:" + id);
+    }
+    there.setMembers(List.of(new MemberId(100)));
+
+    teller.onNote(ONE, Bytes.of(note.toByteArray()));
+
+    assertThat(there.find(new MemberId(100))).contains(MemberAddress.read("host:100"));
   }
 
   @Test

@@ -1,11 +1,13 @@
 package io.registrar.log.internal.port;
 
 import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Membership;
 import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,15 +25,29 @@ import org.jspecify.annotations.Nullable;
  *   <li>Without timestamps, a peer's report of its own address replaces the known one, but its
  *       reports about others only fill gaps, so stale gossip never overwrites newer addresses.
  *   <li>Wildcard addresses from peers are ignored, because dialing one reaches the local machine.
+ *   <li>The log's {@linkplain #setMembers members} and the {@linkplain #setConnected connected}
+ *       peers are <i>present</i>. Their addresses always have room, and are sent first. An address
+ *       from the flags or an operator has room too. Hearsay about anybody else displaces nothing.
+ *   <li>No address is dropped while there is room, because peers would only gossip it back.
  * </ol>
  */
 public final class AddressBook {
-  /** More addresses than this are not learned from peers. */
+  /**
+   * The size of a full book. A new address that has room by rule 5 frees the entry that mattered
+   * longest ago. The book is larger only while more members than this are present.
+   */
   public static final int MAX_LEARNED = 64;
+
+  /**
+   * Releases up to 1.6.0 reject a list of more than 64, and keep only what fits beside the
+   * addresses from their own flags, in the order of ids. A list of this length fits whole.
+   */
+  private static final int MAX_SENT = MAX_LEARNED - Membership.MOST - 1;
 
   private static final long NO_TIMESTAMP = 0;
 
   private final Map<MemberId, DatedAddress> known = new ConcurrentHashMap<>();
+  private final AddressRanks ranks = new AddressRanks();
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
   /**
@@ -47,13 +63,28 @@ public final class AddressBook {
     return address.getHostString().matches("[0:.]+");
   }
 
+  /** Names the log's members as this one knows them: itself, the voters, and then the learners. */
+  public synchronized void setMembers(List<MemberId> members) {
+    ranks.setMembers(members);
+  }
+
+  /** Names the peers that have a connection with this member. */
+  public synchronized void setConnected(Set<MemberId> peers) {
+    ranks.setConnected(peers);
+  }
+
+  /** Whether this is a member of the log, or a connected peer. */
+  public synchronized boolean isPresent(MemberId member) {
+    return ranks.isPresent(member);
+  }
+
   /** Sets an address, resolved or not, for this process only. */
   public void put(MemberId member, InetSocketAddress address) {
     boolean changed;
     synchronized (this) {
       changed = !isSame(address, known.get(member));
       if (changed) {
-        known.put(member, new DatedAddress(address, NO_TIMESTAMP));
+        enter(member, new DatedAddress(address, NO_TIMESTAMP), System.currentTimeMillis());
       }
     }
     notifyWatchers(changed);
@@ -65,7 +96,8 @@ public final class AddressBook {
     synchronized (this) {
       DatedAddress before = known.get(member);
       long later = before == null ? 1 : before.since + 1;
-      known.put(member, new DatedAddress(address, Math.max(System.currentTimeMillis(), later)));
+      long now = System.currentTimeMillis();
+      enter(member, new DatedAddress(address, Math.max(now, later)), now);
       changed = !isSame(address, before);
     }
     notifyWatchers(changed);
@@ -76,13 +108,31 @@ public final class AddressBook {
     boolean changed = false;
     synchronized (this) {
       DatedAddress before = known.get(member);
-      boolean later = before == null ? known.size() < MAX_LEARNED : dated.since > before.since;
+      boolean later = before == null ? hasRoomFor(member) : dated.since > before.since;
       if (later && !isWildcard(dated.address)) {
-        known.put(member, dated);
+        enter(member, dated, dated.since);
         changed = !isSame(dated.address, before);
       }
     }
     notifyWatchers(changed);
+  }
+
+  private boolean hasRoomFor(MemberId member) {
+    return known.size() < MAX_LEARNED || ranks.isPresent(member);
+  }
+
+  private void enter(MemberId member, DatedAddress dated, long mattered) {
+    int excess = known.size() + (known.containsKey(member) ? 0 : 1) - MAX_LEARNED;
+    List<MemberId> displaced =
+        known.keySet().stream()
+            .filter(it -> !it.equals(member) && !ranks.isPresent(it))
+            .sorted(ranks.mostNeededFirst().reversed())
+            .limit(Math.max(0, excess))
+            .toList();
+    displaced.forEach(known::remove);
+    displaced.forEach(ranks::forget);
+    known.put(member, dated);
+    ranks.mattered(member, mattered);
   }
 
   private void notifyWatchers(boolean changed) {
@@ -103,11 +153,32 @@ public final class AddressBook {
     return all;
   }
 
-  /** The timestamped announcements, for gossip. */
-  public SortedMap<MemberId, DatedAddress> announcements() {
-    SortedMap<MemberId, DatedAddress> announced = new TreeMap<>(known);
+  /** The addresses to send to a peer, the most needed first. */
+  public Map<MemberId, InetSocketAddress> mostNeeded() {
+    Map<MemberId, InetSocketAddress> addresses = new LinkedHashMap<>();
+    ranked().forEach((member, dated) -> addresses.put(member, dated.address));
+    return addresses;
+  }
+
+  /** Those of {@link #mostNeeded} that have a timestamp, in the same order. */
+  public Map<MemberId, DatedAddress> announcements() {
+    Map<MemberId, DatedAddress> announced = ranked();
     announced.values().removeIf(dated -> dated.since == NO_TIMESTAMP);
     return announced;
+  }
+
+  /** The latest announcement of a member's address, if the known address is from one. */
+  public Optional<DatedAddress> announcement(MemberId member) {
+    return Optional.ofNullable(known.get(member)).filter(dated -> dated.since != NO_TIMESTAMP);
+  }
+
+  private synchronized Map<MemberId, DatedAddress> ranked() {
+    Map<MemberId, DatedAddress> ranked = new LinkedHashMap<>();
+    known.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(ranks.mostNeededFirst()))
+        .limit(MAX_SENT)
+        .forEachOrdered(entry -> ranked.put(entry.getKey(), entry.getValue()));
+    return ranked;
   }
 
   /** Merges a peer's addresses that have no timestamps. */
@@ -119,10 +190,11 @@ public final class AddressBook {
         DatedAddress before = known.get(about);
         boolean counts =
             before == null
-                ? known.size() < MAX_LEARNED
+                ? about.equals(peer) || hasRoomFor(about)
                 : about.equals(peer) && before.since == NO_TIMESTAMP;
         if (counts && !isWildcard(line.getValue())) {
-          known.put(about, new DatedAddress(line.getValue(), NO_TIMESTAMP));
+          long mattered = about.equals(peer) ? System.currentTimeMillis() : NO_TIMESTAMP;
+          enter(about, new DatedAddress(line.getValue(), NO_TIMESTAMP), mattered);
           changed |= !isSame(line.getValue(), before);
         }
       }

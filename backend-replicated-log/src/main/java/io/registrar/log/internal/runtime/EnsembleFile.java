@@ -171,14 +171,10 @@ final class EnsembleFile implements EnsembleMemory {
             .append("ensemble=")
             .append(now)
             .append('\n');
-    Map<MemberId, AddressBook.DatedAddress> announced = addresses.announcements();
     for (MemberId id : membership.voters().keySet()) {
       String address = addresses.find(id).map(MemberAddress::write).orElse(NOT_KNOWN);
       line(text, MEMBER, id, address);
-      AddressBook.DatedAddress dated = announced.get(id);
-      if (dated != null) {
-        line(text, SINCE, id, Long.toString(dated.since()));
-      }
+      addresses.announcement(id).ifPresent(it -> line(text, SINCE, id, Long.toString(it.since())));
     }
     new TreeMap<>(given)
         .forEach((id, address) -> line(text, GIVEN, id, MemberAddress.write(address)));

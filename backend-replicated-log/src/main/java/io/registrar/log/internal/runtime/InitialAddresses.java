@@ -4,10 +4,17 @@ import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Membership;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Fills the address book at startup from the flags and the ensemble file. A flag that has changed
@@ -24,8 +31,24 @@ final class InitialAddresses {
     this.book = book;
   }
 
+  /**
+   * The members to contact at first. Flags may still name many that were removed, so the saved
+   * voters come first. Without any, the list is never cut, because a new log could begin with it.
+   */
+  static SortedSet<MemberId> members(LogOptions options, EnsembleFile memory) {
+    return Stream.of(
+            Set.of(options.self()),
+            memory.members().keySet(),
+            new TreeSet<>(options.members().keySet()).descendingSet())
+        .flatMap(Set::stream)
+        .distinct()
+        .limit(memory.members().isEmpty() ? Long.MAX_VALUE : Membership.MOST)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
   /** Loads the saved addresses and the other members' configured ones. Call before listening. */
   void recall() {
+    book.setMembers(List.copyOf(members(options, memory)));
     memory.members().forEach((id, dated) -> dated.ifPresent(it -> book.merge(id, it)));
     Map<MemberId, InetSocketAddress> given = new TreeMap<>(options.members());
     // A port that is not known yet is learned from the member itself.

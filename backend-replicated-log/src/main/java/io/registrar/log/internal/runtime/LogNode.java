@@ -38,7 +38,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -107,9 +106,7 @@ public final class LogNode implements Peers, AutoCloseable {
       Files.createDirectories(parent);
     }
     EnsembleFile memory = EnsembleFile.at(options.memory().toAbsolutePath(), options.beginning());
-    SortedSet<MemberId> members = new TreeSet<>(options.members().keySet());
-    members.addAll(memory.members().keySet());
-    members.add(options.self());
+    SortedSet<MemberId> members = InitialAddresses.members(options, memory);
     RecordStore store =
         SegmentedStore.open(directory, options.self(), SegmentSizes.of(options.self()));
     AtomicReference<ReplicaLoop> running = new AtomicReference<>();

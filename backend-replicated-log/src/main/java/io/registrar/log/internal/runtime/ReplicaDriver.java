@@ -129,6 +129,7 @@ final class ReplicaDriver {
       step(new Input.Tick());
     }
     metrics.seen(PeerMetrics.of(replica));
+    setup.network().addresses().setMembers(replica.members());
     metrics.diskStaysBehind(replica.coordinates() && lag.staysBehind(now));
     latest.base().ifPresent(writer::save); // addresses change outside of the status
   }
@@ -384,7 +385,7 @@ final class ReplicaDriver {
     // The log may have had one member at startup; recovery needs the members added since.
     Set<MemberId> others = new LinkedHashSet<>();
     replica.base().ifPresent(base -> others.addAll(base.membership().voters().keySet()));
-    others.addAll(setup.network().addresses().all().keySet());
+    others.addAll(setup.network().addresses().mostNeeded().keySet());
     replica =
         Replica.restore(
             setup.config().knowing(others),

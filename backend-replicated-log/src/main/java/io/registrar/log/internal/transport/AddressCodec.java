@@ -15,29 +15,32 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Encodes addresses: a count, then each member's id, port and unresolved host. */
 final class AddressCodec {
   /** No host name is longer (RFC 1035, 2.3.4). */
   private static final int MAX_HOST_BYTES = 255;
 
-  /** Keeps a hello well below its size limit. */
-  private static final int MOST_BYTES = 4096;
+  /**
+   * Keeps a hello below half of the size that every release reads. The first 30 addresses fit
+   * however long their names are, so only the least needed ones are ever left out.
+   */
+  private static final int MOST_BYTES = 30 * (MAX_HOST_BYTES + 5);
 
   private record Line(MemberId member, byte[] host, int port) {}
 
   private AddressCodec() {}
 
-  /** Writes as many addresses as fit, in id order, and omits the rest. */
+  /** Writes as many addresses as fit, in the order of the map, and omits the rest. */
   static void write(DataOutputStream out, Map<MemberId, InetSocketAddress> addresses)
       throws IOException {
     List<Line> lines = new ArrayList<>();
     int room = MOST_BYTES;
-    for (Map.Entry<MemberId, InetSocketAddress> entry : new TreeMap<>(addresses).entrySet()) {
+    for (Map.Entry<MemberId, InetSocketAddress> entry : addresses.entrySet()) {
       byte[] host = entry.getValue().getHostString().getBytes(StandardCharsets.UTF_8);
-      room -= host.length + 5;
-      if (host.length <= MAX_HOST_BYTES && room >= 0 && lines.size() < AddressBook.MAX_LEARNED) {
+      boolean fits = host.length <= MAX_HOST_BYTES && host.length + 5 <= room;
+      if (fits && lines.size() < AddressBook.MAX_LEARNED) {
+        room -= host.length + 5;
         lines.add(new Line(entry.getKey(), host, entry.getValue().getPort()));
       }
     }

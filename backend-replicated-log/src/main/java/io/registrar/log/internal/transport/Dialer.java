@@ -1,6 +1,7 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.internal.OutOfMemory;
+import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ final class Dialer {
   private final Connector connector;
   private final ConnectionThreads threads;
   private final ScheduledExecutorService timer;
+  private final Predicate<InetSocketAddress> isTaken;
   private volatile Optional<String> failure = Optional.empty();
   private volatile Optional<InetAddress> host = Optional.empty();
   private int failures;
@@ -37,17 +40,22 @@ final class Dialer {
   /** The identity and address from a successful handshake. */
   private record Reached(Member as, InetSocketAddress at) {}
 
+  /**
+   * @param isTaken whether another member is known to answer at a resolved address
+   */
   Dialer(
       MemberId peer,
       PeerConnections connections,
       Connector connector,
       ConnectionThreads threads,
-      ScheduledExecutorService timer) {
+      ScheduledExecutorService timer,
+      Predicate<InetSocketAddress> isTaken) {
     this.peer = peer;
     this.connections = connections;
     this.connector = connector;
     this.threads = threads;
     this.timer = timer;
+    this.isTaken = isTaken;
   }
 
   void start() {
@@ -87,7 +95,10 @@ final class Dialer {
               .orElseThrow(() -> new IOException("its address is not known"));
       InetSocketAddress address = Connector.lookUp(configured, attempt);
       host = Optional.of(address.getAddress());
-      why = connectAndServe(socket, connector.allowed(address));
+      why =
+          hasLeftItsAddress(configured, address)
+              ? "another member has its address"
+              : connectAndServe(socket, connector.allowed(address));
     } catch (ConnectionRejectedException e) {
       connections.meter.refused(e.refusal(), peer, String.valueOf(e.getMessage()));
       why = String.valueOf(e.getMessage());
@@ -98,6 +109,21 @@ final class Dialer {
       why = "this member is shutting down";
     }
     ended(why);
+  }
+
+  /**
+   * A new member often gets the address of a removed one. It would take each dial that is meant for
+   * the removed member as a newer connection from here, and close the real one.
+   */
+  private boolean hasLeftItsAddress(InetSocketAddress configured, InetSocketAddress resolved) {
+    Optional<String> own =
+        connections.book.find(connections.options.self()).map(MemberAddress::write);
+    return !connections.book.isPresent(peer)
+        && (isTaken.test(resolved) || own.equals(Optional.of(MemberAddress.write(configured))));
+  }
+
+  synchronized boolean isConnectedTo(InetSocketAddress resolved) {
+    return opened != 0 && last.filter(reached -> reached.at().equals(resolved)).isPresent();
   }
 
   /** Registers the socket so that stopping closes it. */
@@ -141,12 +167,15 @@ final class Dialer {
     }
     PeerStream stream = connections.stream(peer, connection, connection::close);
     opened(new Reached(hello.who().member(), address));
-    PeerLink link = connections.link(peer);
-    link.dialed(stream, hello.who().member());
-    if (!connections.isForeign(hello)) {
-      connections.learn(peer, hello.addresses());
-    }
-    return new PeerReader(connections, connection).follow(link, stream);
+    return connections.withLink(
+        peer,
+        link -> {
+          link.dialed(stream, hello.who().member());
+          if (!connections.isForeign(hello)) {
+            connections.learn(peer, hello.addresses());
+          }
+          return new PeerReader(connections, connection).follow(link, stream);
+        });
   }
 
   /** The TLS handshake has already checked the peer's certificate. */

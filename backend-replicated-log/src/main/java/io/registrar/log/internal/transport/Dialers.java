@@ -2,6 +2,7 @@ package io.registrar.log.internal.transport;
 
 import io.registrar.log.paxos.MemberId;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,15 +29,27 @@ final class Dialers {
     this.timer = timer;
   }
 
-  /** Begins to dial the members that have become known. */
+  /**
+   * Begins to dial the members that have become known, and stops dialing those that are forgotten.
+   */
   synchronized void dialKnown() {
-    for (MemberId peer : connections.book.all().keySet()) {
+    Set<MemberId> known = connections.book.all().keySet();
+    dialers.entrySet().stream()
+        .filter(it -> !known.contains(it.getKey()))
+        .forEach(it -> it.getValue().stop());
+    dialers.keySet().retainAll(known);
+    for (MemberId peer : known) {
       if (!stopped && !peer.equals(connections.options.self()) && !dialers.containsKey(peer)) {
-        Dialer dialer = new Dialer(peer, connections, connector, threads, timer);
+        Dialer dialer =
+            new Dialer(peer, connections, connector, threads, timer, this::isConnectedTo);
         dialers.put(peer, dialer);
         dialer.start();
       }
     }
+  }
+
+  private synchronized boolean isConnectedTo(InetSocketAddress resolved) {
+    return dialers.values().stream().anyMatch(dialer -> dialer.isConnectedTo(resolved));
   }
 
   synchronized Set<MemberId> peers() {

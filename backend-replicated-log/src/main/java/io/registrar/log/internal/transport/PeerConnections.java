@@ -6,17 +6,22 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import java.net.InetSocketAddress;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Holds the links to all members and dispatches their incoming packets. Thread-safe. */
 final class PeerConnections {
-  /** The maximum number of linked member ids; an ensemble has far fewer. */
+  /**
+   * With this many peers connected, an unknown one is refused. A link stops counting when its last
+   * connection ends, and {@link #tidy} frees it once the book has dropped its member.
+   */
   private static final int MAX_LINKS = AddressBook.MAX_LEARNED;
 
   final NetworkOptions options;
@@ -46,7 +51,7 @@ final class PeerConnections {
 
   /** This member's hello, its first packet on every connection. */
   Packet identity() {
-    byte[] hello = HelloCodec.write(new Hello(self.get(), book.all()));
+    byte[] hello = HelloCodec.write(new Hello(self.get(), book.mostNeeded()));
     return new Packet(Packet.Kind.HELLO, Bytes.of(hello));
   }
 
@@ -59,12 +64,16 @@ final class PeerConnections {
   void validate(Hello hello, Optional<Set<MemberId>> certified) throws ConnectionRejectedException {
     helloCheck.check(hello, certified);
     MemberId claimed = hello.who().member().id();
-    boolean known = links.containsKey(claimed) || book.find(claimed).isPresent();
-    if (!known && links.size() >= MAX_LINKS) {
+    boolean known = isKnown(claimed) || existing(claimed).filter(PeerLink::isInUse).isPresent();
+    if (!known && links.values().stream().filter(PeerLink::isInUse).count() >= MAX_LINKS) {
       throw new ConnectionRejectedException(
           RejectReason.TOO_MANY_MEMBERS,
           "connections with " + MAX_LINKS + " members are kept already");
     }
+  }
+
+  private boolean isKnown(MemberId peer) {
+    return book.find(peer).isPresent() || book.isPresent(peer);
   }
 
   boolean isForeign(Hello hello) {
@@ -73,6 +82,40 @@ final class PeerConnections {
 
   PeerLink link(MemberId peer) {
     return links.computeIfAbsent(peer, id -> new PeerLink(id, meter));
+  }
+
+  /** Lends a link to the thread that reads one of its connections; it is not freed meanwhile. */
+  <T> T withLink(MemberId peer, Function<PeerLink, T> reading) {
+    PeerLink link =
+        links.compute(
+            peer, (id, before) -> (before == null ? new PeerLink(id, meter) : before).lend());
+    try {
+      return reading.apply(link);
+    } finally {
+      link.giveBack();
+    }
+  }
+
+  /** Tells the book who is connected, and frees the links of members that it has dropped. */
+  void tidy() {
+    List<PeerLink> connected =
+        links.values().stream().filter(it -> it.reach() != PeerState.Reach.NONE).toList();
+    book.setConnected(connected.stream().map(PeerLink::peer).collect(Collectors.toSet()));
+    connected.forEach(this::learnWhatWasDeclined);
+    for (MemberId peer : links.keySet()) {
+      links.computeIfPresent(peer, (id, link) -> link.isInUse() || isKnown(id) ? link : null);
+    }
+  }
+
+  /** A full book declines an address that arrives before the news that its member has joined. */
+  private void learnWhatWasDeclined(PeerLink link) {
+    link.reported()
+        .forEach(
+            (member, address) -> {
+              if (book.find(member).isEmpty() && book.isPresent(member)) {
+                book.learn(link.peer(), Map.of(member, address));
+              }
+            });
   }
 
   Optional<PeerLink> existing(MemberId peer) {
@@ -93,14 +136,15 @@ final class PeerConnections {
 
   /** Records the addresses reported by a member of this ensemble. */
   void learn(MemberId peer, Map<MemberId, InetSocketAddress> reported) {
-    Map<MemberId, InetSocketAddress> others = new HashMap<>(reported);
+    Map<MemberId, InetSocketAddress> others = new LinkedHashMap<>(reported);
     others.remove(options.self());
+    link(peer).reported(others);
     book.learn(peer, others);
   }
 
-  /** Sends the address book to every connected member. */
+  /** Sends the most needed addresses to every connected member. */
   void gossip() {
-    Packet news = new Packet(Packet.Kind.ADDRESSES, AddressCodec.write(book.all()));
+    Packet news = new Packet(Packet.Kind.ADDRESSES, AddressCodec.write(book.mostNeeded()));
     links.values().forEach(link -> link.sendToAll(news));
   }
 

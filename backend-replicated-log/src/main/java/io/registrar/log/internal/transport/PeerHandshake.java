@@ -39,14 +39,17 @@ final class PeerHandshake {
     // Send our hello first: a registered stream may be written to immediately.
     connection.write(connections.identity());
     PeerStream stream = connections.stream(peer, connection, () -> limiter.dismiss(accepted));
-    PeerLink link = connections.link(peer);
-    if (foreign) {
-      visit(hello, link, stream, connection);
-    } else {
-      link.accepted(stream, hello.who().member());
-      connections.learn(peer, hello.addresses());
-    }
-    new PeerReader(connections, connection).follow(link, stream);
+    connections.withLink(
+        peer,
+        link -> {
+          if (foreign) {
+            visit(hello, link, stream, connection);
+          } else {
+            link.accepted(stream, hello.who().member());
+            connections.learn(peer, hello.addresses());
+          }
+          return new PeerReader(connections, connection).follow(link, stream);
+        });
     // Lets the peer read our reason for closing; returns at once if the peer closed.
     connection.drain();
   }

@@ -5,11 +5,14 @@ import static java.util.Comparator.naturalOrder;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +45,12 @@ final class PeerLink {
   private volatile @Nullable PeerStream lastUsed;
   private volatile Optional<Member> shown = Optional.empty();
 
+  /** The addresses that the member has last sent. */
+  private volatile Map<MemberId, InetSocketAddress> reported = Map.of();
+
+  /** How many threads read a connection of this link, or are about to. */
+  private final AtomicInteger readers = new AtomicInteger();
+
   PeerLink(MemberId peer, NetworkMeter meter) {
     this.peer = peer;
     this.meter = meter;
@@ -49,6 +58,27 @@ final class PeerLink {
 
   MemberId peer() {
     return peer;
+  }
+
+  PeerLink lend() {
+    readers.incrementAndGet();
+    return this;
+  }
+
+  void giveBack() {
+    readers.decrementAndGet();
+  }
+
+  boolean isInUse() {
+    return readers.get() > 0;
+  }
+
+  Map<MemberId, InetSocketAddress> reported() {
+    return reported;
+  }
+
+  void reported(Map<MemberId, InetSocketAddress> addresses) {
+    reported = addresses;
   }
 
   void send(Bytes frame) {
@@ -190,7 +220,7 @@ final class PeerLink {
             .orElse(Duration.ZERO));
   }
 
-  private synchronized PeerState.Reach reach() {
+  synchronized PeerState.Reach reach() {
     if (dialed != null) {
       return accepted != null ? PeerState.Reach.BOTH : PeerState.Reach.DIALED;
     }

@@ -254,6 +254,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     PeerConnections connected = connections;
     if (connected != null) {
       connected.links().forEach(link -> link.beat(options.timing()));
+      connected.tidy();
     }
     ClientHandshake answering = clients;
     if (answering != null) {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.log.paxos.MemberId;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests which source of a member's address takes precedence. */
@@ -76,6 +79,52 @@ class AddressBookTest {
     assertThat(told).hasValue(1);
     book.learn(TWO, Map.of(TWO, HERE));
     assertThat(told).hasValue(2);
+  }
+
+  @Test
+  void aFullBookTakesThoseThatArePresentAndSendsThemFirst() {
+    hearOfMany();
+    List<MemberId> present = Stream.of(903, 901, 902, 904).map(MemberId::new).toList();
+    book.setMembers(present.subList(0, 3));
+    book.setConnected(Set.of(present.get(3)));
+
+    present.forEach(it -> book.merge(it, new AddressBook.DatedAddress(THERE, 1)));
+    for (int id = 1_000; id < 1_200; id++) {
+      book.announce(new MemberId(id), HERE);
+    }
+
+    assertThat(book.all()).hasSize(AddressBook.MAX_LEARNED).containsKey(new MemberId(1_199));
+    assertThat(book.mostNeeded().keySet()).hasSize(48).startsWith(present.toArray(MemberId[]::new));
+    assertThat(book.announcements().keySet()).containsExactlyElementsOf(book.mostNeeded().keySet());
+  }
+
+  @Test
+  void hearsayDisplacesNothingSoWhatWasDroppedStaysOut() {
+    hearOfMany();
+    book.learn(new MemberId(900), Map.of(new MemberId(900), THERE));
+    Map<MemberId, InetSocketAddress> before = book.all();
+
+    hearOfMany();
+    book.learn(TWO, Map.of(ONE, HERE));
+
+    assertThat(book.all()).isEqualTo(before).containsKey(new MemberId(900)).doesNotContainKey(ONE);
+  }
+
+  @Test
+  void aMemberThatHasJustLeftOutlastsOlderHearsay() {
+    book.setMembers(List.of(ONE));
+    hearOfMany();
+    book.setMembers(List.of());
+
+    book.announce(new MemberId(900), THERE);
+
+    assertThat(book.all()).containsKey(ONE).doesNotContainKey(TWO);
+  }
+
+  private void hearOfMany() {
+    for (int id = 1; id <= 200; id++) {
+      book.merge(new MemberId(id), new AddressBook.DatedAddress(HERE, id));
+    }
   }
 
   @Test

@@ -10,7 +10,7 @@ import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -38,14 +38,15 @@ class NetworkCodecTest {
   }
 
   @Test
-  void helloStaysBelowTheSizeLimitAndListsTheLowestIds() throws ConnectionRejectedException {
-    Map<MemberId, InetSocketAddress> many = new HashMap<>();
-    for (int i = 1; i <= 200; i++) {
-      many.put(new MemberId(i), InetSocketAddress.createUnresolved("h".repeat(200), i));
+  void helloStaysBelowTheSizeLimitAndListsTheFirstAddresses() throws ConnectionRejectedException {
+    Map<MemberId, InetSocketAddress> many = new LinkedHashMap<>();
+    for (int i = 200; i >= 1; i--) {
+      many.put(new MemberId(i), InetSocketAddress.createUnresolved("h".repeat(255), i));
     }
     byte[] written = HelloCodec.write(hello(many));
     assertThat(written.length).isLessThan(HelloCodec.MOST_BYTES / 2);
-    assertThat(HelloCodec.read(written).addresses()).containsKey(new MemberId(1));
+    assertThat(HelloCodec.read(written).addresses().keySet())
+        .containsExactlyElementsOf(many.keySet().stream().limit(30).toList());
   }
 
   @Test
