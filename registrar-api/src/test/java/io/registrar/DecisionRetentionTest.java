@@ -1,5 +1,7 @@
 package io.registrar;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.summingInt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.record.AuditEntry;
@@ -7,6 +9,7 @@ import io.registrar.record.Weight;
 import io.registrar.testing.TestRegistrar;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +88,25 @@ class DecisionRetentionTest {
       registry.clock().advance(EXPIRY);
     }
     assertThat(registry.registry().count(AuditEntry.DECISION)).isLessThan(300);
+  }
+
+  /** Each term scans from the oldest decision, so it has to get past those that stay. */
+  @Test
+  void pruningKeepsUpWithWeeklyTermsThatDecideLittle() {
+    int staying = 300;
+    for (int i = 0; i < staying; i++) {
+      decide("action " + i, "stays", "b");
+    }
+    for (int week = 0; week < 60; week++) {
+      registry.failOver();
+      registry.clock().advance(Duration.ofDays(7));
+      decide("set", "superseded", "a");
+      decide("leadership transferred", "has left", "master-" + week);
+    }
+    List<AuditEntry> all = registry.registry().all(AuditEntry.DECISION).toList();
+    int weeksKept = 13;
+    assertThat(all.stream().collect(groupingBy(AuditEntry::detail, summingInt(one -> 1))))
+        .isEqualTo(Map.of("stays", staying, "superseded", weeksKept + 1, "has left", weeksKept));
   }
 
   private void decide(String action, String detail, String... subjects) {

@@ -26,6 +26,13 @@ import org.pcollections.PMap;
 record DecisionPruner(Duration retention, long after, long expired, PMap<Topic, Long> latest) {
   private static final int SCAN_LIMIT = 16;
 
+  /**
+   * Each term scans from the oldest decision, and a quiet one would never get past those that stay.
+   * So an operation that adds a decision also scans about this many subjects that its term has not
+   * scanned yet.
+   */
+  private static final int CATCH_UP_SUBJECTS = 512;
+
   record Topic(String action, String kind, String subject) {}
 
   static DecisionPruner of(Duration retention) {
@@ -49,11 +56,17 @@ record DecisionPruner(Duration retention, long after, long expired, PMap<Topic, 
     DecisionPruner next = this;
     Iterator<AuditEntry> each =
         records.after(AuditEntry.DECISION, AuditEntry.idOf(after)).iterator();
-    for (int scanned = 0; scanned < limit && removed.size() < limit; scanned++) {
+    int scans = limit;
+    int catchUp = paced > 0 ? CATCH_UP_SUBJECTS : 0;
+    for (int scanned = 0; scanned < scans && removed.size() < limit; scanned++) {
       AuditEntry entry = each.hasNext() ? each.next() : null;
       // Numbers order decisions whatever their stamps say: one before an expired one is older.
       if (entry != null && (entry.sequence() <= expired || !entry.at().isAfter(old))) {
         next = next.scan(entry, records, removed);
+        if (entry.sequence() > expired && catchUp > 0) {
+          catchUp -= Math.max(1, entry.subjects().size());
+          scans++;
+        }
       } else if (entry != null && entry.at().isAfter(now)) {
         next = new DecisionPruner(retention, entry.sequence(), next.expired, next.latest);
       } else { // the rest are newer: restart the scan
