@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,6 +35,7 @@ public final class ScheduledBackups implements AutoCloseable {
   /** The clocks of two masters may differ by this much without either being wrong. */
   private static final Duration SKEW = Duration.ofMinutes(1);
 
+  private static final Duration CONFIRM_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
 
   private final Registrar registrar;
@@ -100,20 +100,45 @@ public final class ScheduledBackups implements AutoCloseable {
     try (Snapshot snapshot = registrar.snapshot()) {
       String registry = SnapshotHeader.of(snapshot, now, Selection.ALL).registry();
       BackupDirectory directory = new BackupDirectory(options.directory(), registry);
+      deleteLeftovers(directory);
       Path file = directory.next(now, registrar.registry().sizeBytes());
       SnapshotHeader saved = SnapshotFile.save(snapshot, file, SavePacer.yieldingTo(registrar));
       // Listed before the commit, which proves that none of these files is a later leader's.
       Map<Path, Long> earlier = directory.before(file);
-      List<Path> surplus = new ArrayList<>(directory.partial());
       OvertakenBackups order =
           OvertakenBackups.among(earlier, saved.version(), registrar.registry());
-      surplus.addAll(
-          order.oldestFirst(earlier).subList(0, Math.max(0, earlier.size() + 1 - options.keep())));
+      List<Path> surplus =
+          order.oldestFirst(earlier).subList(0, Math.max(0, earlier.size() + 1 - options.keep()));
       recordBackup(new LastBackup(now, saved.version(), file.toString()), order);
       LOG.info("{} records at version {} are saved in {}", saved.records(), saved.version(), file);
       for (Path old : surplus) {
         Files.deleteIfExists(old);
       }
+    }
+  }
+
+  /**
+   * Runs before a backup, because what killed masters have left may take the room that it needs. A
+   * failure here does not stop that backup.
+   */
+  private void deleteLeftovers(BackupDirectory directory) throws InterruptedException {
+    try {
+      List<Path> leftovers = directory.partial();
+      if (!leftovers.isEmpty()) {
+        // Leading after the listing proves that no later leader is writing one of these files.
+        registrar.confirmLeadership(CONFIRM_TIMEOUT);
+        leftovers.forEach(ScheduledBackups::deleteLeftover);
+      }
+    } catch (IOException | RegistrarException e) {
+      LOG.debug("incomplete files in {} are left to the next backup", options.directory(), e);
+    }
+  }
+
+  private static void deleteLeftover(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      LOG.warn("cannot delete the incomplete backup {}; delete it by hand: {}", file, e.toString());
     }
   }
 

@@ -113,6 +113,45 @@ class BackupPruningTest {
     assertThat(old).exists();
   }
 
+  /** Leftovers may be what fills the disk, so they cannot wait for a backup that succeeds. */
+  @Test
+  void leftoversOfKilledMastersMakeRoomForTheNextBackup() throws Exception {
+    Path partial = Files.createFile(Path.of(old + ".1" + PendingFile.SUFFIX));
+    disk.inject(
+        step -> {
+          if (step.startsWith("write ") && Files.exists(partial)) {
+            throw new IOException("No space left on device");
+          }
+        });
+    try (ScheduledBackups backups = keepingOne()) {
+      await()
+          .pollInterval(Duration.ofMillis(5))
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> LastBackup.of(registrar.registry()).isPresent());
+    }
+  }
+
+  @Test
+  void aLeftoverThatCannotBeDeletedStopsNeitherBackupsNorPruning() throws Exception {
+    Files.createDirectories(Path.of(old + ".1" + PendingFile.SUFFIX, "not empty"));
+    try (ScheduledBackups backups = keepingOne()) {
+      await()
+          .pollInterval(Duration.ofMillis(5))
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> Files.notExists(old));
+    }
+  }
+
+  @Test
+  void aDeposedLeaderSparesTheBackupThatItsSuccessorIsWriting() throws Exception {
+    Path partial = Files.createFile(Path.of(old + ".1" + PendingFile.SUFFIX));
+    lead().close();
+    try (ScheduledBackups backups = keepingOne()) {
+      registrar.terminated().toCompletableFuture().get(1, TimeUnit.MINUTES);
+    }
+    assertThat(partial).exists();
+  }
+
   @Test
   void noBackupTakesTheLastOfTheDisk() throws IOException {
     long free = Files.getFileStore(directory).getUsableSpace();
