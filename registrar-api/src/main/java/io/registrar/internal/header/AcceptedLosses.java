@@ -3,6 +3,8 @@ package io.registrar.internal.header;
 import io.registrar.RegistryImport;
 import io.registrar.RegistryLoss;
 import io.registrar.spi.Floor;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,12 +17,18 @@ import java.util.stream.Stream;
  * @param losses the latest first
  */
 public record AcceptedLosses(String by, List<RegistryLoss> losses) {
-  /** Keeps the header within its limit. */
+  /** Keeps the header within its limit. A further loss frees the place of an old one. */
   private static final int KEPT = 8;
 
+  /** The loss with the highest version always stays, because fencing tokens count from it. */
   public AcceptedLosses with(RegistryLoss loss) {
-    return new AcceptedLosses(
-        by, Stream.concat(Stream.of(loss), losses.stream()).distinct().limit(KEPT).toList());
+    List<RegistryLoss> all = Stream.concat(Stream.of(loss), losses.stream()).distinct().toList();
+    RegistryLoss highest = Collections.max(all, Comparator.comparingLong(RegistryLoss::version));
+    Stream<RegistryLoss> kept =
+        all.indexOf(highest) < KEPT
+            ? all.stream().limit(KEPT)
+            : Stream.concat(all.stream().limit(KEPT - 1), Stream.of(highest));
+    return new AcceptedLosses(by, kept.toList());
   }
 
   /** Whether what a master has seen is part of an accepted loss. */

@@ -9,6 +9,7 @@ import io.registrar.RegistryOrigin;
 import io.registrar.RegistryOrigin.Role;
 import io.registrar.spi.Header;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +83,22 @@ class GivenUpStatesTest {
 
     assertThat(copy.covers(loss, null, 1, 6)).isFalse();
     assertThat(new HeaderLineage(copy).undoes("lost", 1)).isFalse();
+  }
+
+  @Test
+  void noNumberOfAcceptedLossesSetsTheTokensBackOrFillsTheHeader() {
+    Random random = new Random(1);
+    RegistryHeader header = founded;
+    for (int i = 0; i < 520; i++) {
+      RegistryLoss loss = new RegistryLoss("l".repeat(60) + i, i, random.nextLong(1L << 46));
+      long before = header.tokenOffset();
+
+      header = header.accepting(loss, i).takenOver(i + 2, i);
+
+      assertThat(header.tokenOffset()).as("after loss %d", i).isGreaterThanOrEqualTo(before);
+      assertThat(header.hasAccepted(loss, i + 2, i)).isTrue();
+      assertThat(header.write(Header.EMPTY).bytes()).hasSizeLessThan(2_500);
+    }
   }
 
   /** Each larger jump would use up the room that tokens have, and all releases must agree on it. */
