@@ -6,8 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.cli.CannotRunException;
-import io.registrar.internal.Causes;
 import io.registrar.internal.MasterUrls;
+import io.registrar.internal.SchemeMismatchException;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,8 +23,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateNotYetValidException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -34,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -123,7 +120,9 @@ public final class MasterClient {
       response.body().close();
       return response.statusCode();
     } catch (IOException e) {
-      throw failure(master + " did not answer " + path + " (" + e + ")", e);
+      throw failure(
+          master + " did not answer " + path + " (" + RequestFailures.printable(e.toString()) + ")",
+          e);
     }
   }
 
@@ -187,13 +186,7 @@ public final class MasterClient {
       return new ErrorTailStream(
           new IdleTimeoutStream(response.body(), timeLimit), MasterUrls.asked(response).toString());
     } catch (IOException e) {
-      throw failure(
-          "the master at "
-              + master
-              + " cannot be reached, or does not respond ("
-              + e
-              + "); is it running, and is --master=URL its address?",
-          e);
+      throw failure(RequestFailures.ofDownload(master, e), e);
     }
   }
 
@@ -254,33 +247,8 @@ public final class MasterClient {
               new Call(method, path, body, within, Map.of()),
               BodyHandlers.ofLines(),
               Stream::close);
-    } catch (ConnectException | HttpConnectTimeoutException e) {
-      throw failure(
-          "the master at "
-              + master
-              + " cannot be reached ("
-              + Causes.describe(e)
-              + "); is it running, and is --master=URL its address?",
-          e);
-    } catch (SSLException e) {
-      throw failure(
-          "the TLS handshake with the master at "
-              + master
-              + " failed ("
-              + Causes.describe(e)
-              + "); "
-              + tlsRemedy(e),
-          e);
     } catch (IOException e) {
-      throw failure(
-          "the master at "
-              + master
-              + " did not respond ("
-              + Causes.describe(e)
-              + "), so the outcome is unknown; check with '"
-              + checkCommand
-              + "', and make sure that --master=URL is its address",
-          e);
+      throw failure(RequestFailures.ofRequest(master, e, checkCommand), e);
     }
     // The request timeout covers only the headers, so the body needs its own.
     CompletableFuture.delayedExecutor(within.toMillis(), TimeUnit.MILLISECONDS)
@@ -321,7 +289,12 @@ public final class MasterClient {
       access.authorization(at).ifPresent(header -> request.header("Authorization", header));
       HttpRequest built = request.build();
       proxyNote = ProxyNote.of(built.uri());
-      HttpResponse<T> response = http.send(built, form);
+      HttpResponse<T> response;
+      try {
+        response = http.send(built, form);
+      } catch (IOException e) {
+        throw SchemeMismatchException.explain(base, e);
+      }
       String location = response.headers().firstValue("Location").orElse("/");
       Optional<URI> next = MasterUrls.redirected(base, call.path(), location, masters);
       if (response.statusCode() != TEMPORARY_REDIRECT || next.isEmpty() || sent == MAX_REDIRECTS) {
@@ -356,7 +329,10 @@ public final class MasterClient {
     return failure(
         error.isPresent()
             ? error.get() + " (" + answer + ")" + hint(response)
-            : "the server at " + answer + ", and is not a master",
+            : "the server at "
+                + answer
+                + ", and is not a master"
+                + RequestFailures.httpsHint(response, body),
         null);
   }
 
@@ -374,15 +350,5 @@ public final class MasterClient {
     } catch (JsonProcessingException e) {
       return JSON.missingNode(); // the callers say whose answer it was
     }
-  }
-
-  private static String tlsRemedy(SSLException e) {
-    if (Causes.find(e, CertificateExpiredException.class).isPresent()) {
-      return "its certificate, or that of its authority, has expired: renew it, or correct this machine's clock";
-    }
-    if (Causes.find(e, CertificateNotYetValidException.class).isPresent()) {
-      return "its certificate is not valid yet: check this machine's clock";
-    }
-    return "check that --tls_ca signed its certificate, and that the certificate covers this address";
   }
 }

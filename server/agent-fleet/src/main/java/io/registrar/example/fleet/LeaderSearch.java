@@ -3,6 +3,7 @@ package io.registrar.example.fleet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.internal.MasterUrls;
+import io.registrar.internal.SchemeMismatchException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -143,6 +144,10 @@ final class LeaderSearch {
   private HttpResponse<String> get(URI master, String route)
       throws IOException, InterruptedException {
     HttpRequest request = MasterUrls.request(MasterUrls.at(master, route)).timeout(TIMEOUT).build();
-    return http.send(request, BodyHandlers.ofString());
+    try {
+      return http.send(request, BodyHandlers.ofString());
+    } catch (IOException e) {
+      throw SchemeMismatchException.explain(master, e);
+    }
   }
 }

@@ -1,0 +1,52 @@
+package io.registrar.internal;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.Locale;
+import javax.net.ssl.SSLException;
+
+/**
+ * A URL says {@code http} for a port with TLS, or {@code https} for one without, so the server has
+ * not understood the request. The JDK shows both cases only in the texts of its exceptions.
+ */
+public final class SchemeMismatchException extends IOException {
+  private static final long serialVersionUID = 1;
+
+  /** The first bytes of a TLS alert, which the JDK's client quotes as a bad status line. */
+  private static final String ALERT = "\u0015\u0003";
+
+  /** The JDK's exception is not kept as the cause, because its text has raw bytes. */
+  private SchemeMismatchException(String message) {
+    super(message);
+  }
+
+  /** The mismatch behind a failed request to this master, or else the failure itself. */
+  public static IOException explain(URI master, IOException failure) {
+    String rest = master.getRawSchemeSpecificPart();
+    if ("http".equalsIgnoreCase(master.getScheme())
+        && Causes.of(failure).anyMatch(cause -> says(cause, ALERT))) {
+      return new SchemeMismatchException(
+          "the server at " + master + " expects TLS: use https:" + rest);
+    }
+    if (metPlainText(failure)) {
+      return new SchemeMismatchException(
+          "the server at "
+              + master
+              + " answers without TLS: give it a certificate, or use http:"
+              + rest
+              + ", which is not encrypted");
+    }
+    return failure;
+  }
+
+  /** Whether a TLS handshake failed because the other side sent something other than TLS. */
+  public static boolean metPlainText(IOException failure) {
+    return Causes.of(failure)
+        .anyMatch(
+            cause -> cause instanceof SSLException && says(cause, "unrecognized ssl message"));
+  }
+
+  private static boolean says(Throwable failure, String text) {
+    return String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).contains(text);
+  }
+}
