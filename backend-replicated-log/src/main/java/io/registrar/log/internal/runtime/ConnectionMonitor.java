@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,7 @@ final class ConnectionMonitor {
   private final SocketPeerNetwork network;
   private final SortedSet<MemberId> configured;
   private final Optional<LoopbackListener> loopback;
+  private final TlsMismatches tls;
   private final UnconnectedVoters unconnected;
   private final MajorityMonitor majority;
 
@@ -39,6 +41,7 @@ final class ConnectionMonitor {
     this.configured = configured;
     MemberId self = loop.status().member().id();
     this.loopback = LoopbackListener.at(network.listening(), self, spelling);
+    this.tls = new TlsMismatches(self, () -> network.certificateValidUntil().isPresent(), spelling);
     this.unconnected = new UnconnectedVoters(self, this::describeMissing, spelling);
     this.majority = new MajorityMonitor(self, this::describeMissing, spelling, System.nanoTime());
   }
@@ -47,9 +50,11 @@ final class ConnectionMonitor {
     ReplicaStatus status = loop.status();
     Map<MemberId, PeerState> peers = network.counters().peers();
     Search search = Search.of(status, configured, peers);
-    loopback.ifPresent(it -> it.check(() -> elsewhere(search.all(), peers)));
+    Map<MemberId, PeerState> members = members(search.all(), peers);
+    loopback.ifPresent(it -> it.check(() -> elsewhere(members)));
+    tls.check(members);
     unconnected.check(status.votes() ? search.missing() : Set.of(), now);
-    majority.check(search, loopback.flatMap(LoopbackListener::warning), now);
+    majority.check(search, causes().findFirst(), now);
   }
 
   /** Empty once the replica has ended, since the checks end with it. */
@@ -57,9 +62,13 @@ final class ConnectionMonitor {
     if (loop.status().hasEnded()) {
       return List.of();
     }
-    return Stream.concat(
-            loopback.flatMap(LoopbackListener::warning).stream(), unconnected.warnings().stream())
-        .toList();
+    return Stream.concat(causes(), unconnected.warnings().stream()).toList();
+  }
+
+  /** The known causes of missing connections, each with its remedy. */
+  private Stream<String> causes() {
+    return Stream.of(tls.warning(), loopback.flatMap(LoopbackListener::warning))
+        .flatMap(Optional::stream);
   }
 
   int unconnectedVoters() {
@@ -67,10 +76,15 @@ final class ConnectionMonitor {
   }
 
   /** Only voters and learners count: the network also goes on dialing removed members. */
-  private List<PeerState.Reach> elsewhere(Set<MemberId> voters, Map<MemberId, PeerState> peers) {
+  private Map<MemberId, PeerState> members(Set<MemberId> voters, Map<MemberId, PeerState> peers) {
     Set<MemberId> known = loop.metrics().peers().lags().keySet();
     return peers.entrySet().stream()
         .filter(peer -> voters.contains(peer.getKey()) || known.contains(peer.getKey()))
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  private List<PeerState.Reach> elsewhere(Map<MemberId, PeerState> members) {
+    return members.entrySet().stream()
         .filter(peer -> network.isElsewhere(peer.getKey()))
         .map(peer -> peer.getValue().reach())
         .toList();

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.log.internal.transport.TlsMismatchException;
 import io.registrar.log.paxos.MemberId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ final class UnconnectedVoters {
 
   private final MemberId self;
   private final Function<MemberId, String> describe;
-  private final String listenOption;
+  private final UnaryOperator<String> spelling;
   private final Map<MemberId, Long> missingSince = new HashMap<>();
   private volatile Map<MemberId, String> warnings = Map.of();
 
@@ -33,7 +34,7 @@ final class UnconnectedVoters {
       MemberId self, Function<MemberId, String> describe, UnaryOperator<String> spelling) {
     this.self = self;
     this.describe = describe;
-    this.listenOption = spelling.apply("log_listen");
+    this.spelling = spelling;
   }
 
   /**
@@ -66,15 +67,23 @@ final class UnconnectedVoters {
   }
 
   private String warning(MemberId voter) {
+    String missing = describe.apply(voter);
     return "member "
         + self.value()
         + " has had no connection in either direction for "
         + PATIENCE.toSeconds()
         + " s or more with "
-        + describe.apply(voter)
-        + ", so neither can elect the other: start that member if it is down, or else check the"
-        + " firewalls between the two, and where each listens ("
-        + listenOption
+        + missing
+        + ", so neither can elect the other: "
+        + (TlsMismatchException.isNamedIn(missing)
+            ? TlsMismatchException.remedy(spelling)
+            : guesses());
+  }
+
+  private String guesses() {
+    return "start that member if it is down, or else check the firewalls between the two, and where"
+        + " each listens ("
+        + spelling.apply("log_listen")
         + ")";
   }
 }

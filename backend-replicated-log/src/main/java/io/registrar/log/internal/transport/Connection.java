@@ -92,11 +92,16 @@ final class Connection {
    *
    * @param maxBytes the maximum content length; memory is allocated only as bytes arrive
    * @throws ConnectionRejectedException it is longer, or of no known kind
+   * @throws TlsMismatchException the other end began with TLS
    * @throws EOFException the other end has ended the connection
    * @throws IOException the connection is lost or closed
    */
   Packet read(int maxBytes) throws IOException, ConnectionRejectedException {
     int length = in.readInt();
+    if (received == 0) {
+      // A TLS alert is shorter than a header, so this check cannot wait for the rest.
+      TlsMismatchException.checkFirstBytes(length);
+    }
     int kind = in.readUnsignedByte();
     long ack = in.readLong();
     if (length < 0 || length > maxBytes) {

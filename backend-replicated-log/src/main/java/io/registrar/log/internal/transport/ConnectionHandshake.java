@@ -72,10 +72,13 @@ final class ConnectionHandshake {
   }
 
   /** An unreadable first packet is taken to be another protocol. */
-  private static Packet first(Connection connection)
-      throws IOException, ConnectionRejectedException {
+  private Packet first(Connection connection) throws IOException, ConnectionRejectedException {
     try {
       return connection.read(HelloCodec.MOST_BYTES);
+    } catch (TlsMismatchException e) {
+      transport.failed(connection.remote(), e);
+      // The refusal goes out in the clear, which shows the cause to the other side too.
+      throw new ConnectionRejectedException(RejectReason.NOT_OURS, ConnectionFailures.describe(e));
     } catch (ConnectionRejectedException e) {
       throw new ConnectionRejectedException(
           RejectReason.NOT_OURS, "its first bytes cannot be read: " + e.getMessage());

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.ThrottledLog;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,6 +17,7 @@ final class PlainTransport implements Transport {
     ANYWHERE
   }
 
+  private final ThrottledLog log = NetworkMeter.newLog();
   private final Reach reach;
   private final UnaryOperator<String> spelling;
 
@@ -66,9 +68,12 @@ final class PlainTransport implements Transport {
     return connected;
   }
 
-  /** Does nothing: there is no certificate that the peer could reject. */
   @Override
-  public void failed(Object whom, IOException failure) {}
+  public void failed(Object whom, IOException failure) {
+    if (failure instanceof TlsMismatchException mismatch) {
+      mismatch.report(log, whom, spelling);
+    }
+  }
 
   @Override
   public Optional<Set<MemberId>> certified(Socket accepted) {

@@ -59,6 +59,9 @@ public final class SocketResponse implements LogClient.Response {
       Connection open = ask(connector, address, request, timer);
       open.setReadTimeout((int) ClientHandler.SILENCE.toMillis());
       end = readParts(open);
+    } catch (TlsMismatchException e) {
+      String remedy = TlsMismatchException.remedy(NetworkOptions.FLAGS);
+      end = lost(new IOException(e.getMessage() + "; " + remedy, e));
     } catch (IOException e) {
       end = lost(e);
     } catch (ConnectionRejectedException | RejectedExecutionException e) {

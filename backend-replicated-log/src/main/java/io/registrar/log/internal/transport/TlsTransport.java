@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -42,6 +43,7 @@ final class TlsTransport implements Transport {
 
   private final ThrottledLog log = NetworkMeter.newLog();
   private final Path certificate;
+  private final UnaryOperator<String> spelling;
   private final WatchedFiles<TlsMaterial> files;
   private final Map<Socket, Verified> open = new ConcurrentHashMap<>();
 
@@ -51,7 +53,9 @@ final class TlsTransport implements Transport {
   /**
    * @param self the member id that the certificate must name; empty for a client
    */
-  TlsTransport(Security.MutualTls paths, Optional<MemberId> self) throws IOException {
+  TlsTransport(Security.MutualTls paths, Optional<MemberId> self, UnaryOperator<String> spelling)
+      throws IOException {
+    this.spelling = spelling;
     this.certificate = paths.certificate();
     this.files =
         new WatchedFiles<>(
@@ -159,7 +163,11 @@ final class TlsTransport implements Transport {
     socket.setEnabledProtocols(VERSIONS);
     socket.setUseClientMode(dialed);
     socket.setNeedClientAuth(!dialed);
-    socket.startHandshake();
+    try {
+      socket.startHandshake();
+    } catch (SSLException e) {
+      throw TlsMismatchException.explain(e);
+    }
     Certificate[] peer = socket.getSession().getPeerCertificates();
     open.put(
         connected,
@@ -179,6 +187,9 @@ final class TlsTransport implements Transport {
   /** With TLS 1.3, the dialing side learns of a rejected certificate only when it reads. */
   @Override
   public void failed(Object whom, IOException failure) {
+    if (failure instanceof TlsMismatchException mismatch) {
+      mismatch.report(log, whom, spelling);
+    }
     String why = String.valueOf(failure.getMessage());
     if (failure instanceof SSLException && why.contains(REFUSED_THERE)) {
       log.warn(

@@ -39,8 +39,8 @@ interface Transport {
   Optional<Set<MemberId>> certified(Socket accepted) throws IOException;
 
   /**
-   * Logs a failure caused by the peer rejecting this member's certificate, which would otherwise
-   * appear only in the peer's log.
+   * Logs a failure that an operator must mend: the peer rejects this member's certificate, or only
+   * one of the two uses TLS.
    *
    * @param whom the peer, as far as it is known
    */
@@ -66,7 +66,7 @@ interface Transport {
   static Transport of(Security security, Optional<MemberId> self, UnaryOperator<String> spelling)
       throws IOException {
     if (security instanceof Security.MutualTls files) {
-      return new TlsTransport(files, self);
+      return new TlsTransport(files, self, spelling);
     }
     return new PlainTransport(
         security instanceof Security.Insecure

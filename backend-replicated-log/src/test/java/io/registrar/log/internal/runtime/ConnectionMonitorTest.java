@@ -3,6 +3,7 @@ package io.registrar.log.internal.runtime;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.log.LogCapture;
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.net.Security;
@@ -85,6 +86,36 @@ class ConnectionMonitorTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void membersWarnForAsLongAsOnlyOneUsesTls() throws Exception {
+    Deadline deadline = Deadline.after(Duration.ofMinutes(1));
+    CertificateAuthority.Issued files =
+        new CertificateAuthority(directory.resolve("ca")).issue("second", "member-2");
+    LogNode plain = open(1, listed(1));
+    LogNode secured =
+        open(
+            2,
+            listed(2),
+            new Security.MutualTls(files.certificate(), files.key(), files.authority()));
+
+    Map.of(
+            plain,
+            "member 1 does not use TLS for the log, unlike member 2, so",
+            secured,
+            "member 2 uses TLS for the log, unlike member 1, so")
+        .forEach(
+            (node, text) -> deadline.await(text, () -> node.warnings().toString().contains(text)));
+    try (LogCapture log = new LogCapture(MajorityMonitor.class.getName())) {
+      aMinuteLater(secured);
+      assertThat(log.lines)
+          .anyMatch(line -> line.contains("member 2 uses TLS") && !line.contains("firewall"));
+    }
+    secured.close();
+    open(2, listed(2));
+    deadline.await("the warning ends", () -> Shown.by(plain).equals(QUIET));
+  }
+
   private record Shown(List<String> warnings, long gauge) {
     static Shown by(LogNode node) {
       return new Shown(
@@ -105,6 +136,10 @@ class ConnectionMonitorTest {
   }
 
   private LogNode open(int id, InetSocketAddress listen) throws IOException {
+    return open(id, listen, new Security.LoopbackOnly());
+  }
+
+  private LogNode open(int id, InetSocketAddress listen, Security security) throws IOException {
     LogOptions options =
         new LogOptions(
             directory.resolve("log" + id),
@@ -112,7 +147,7 @@ class ConnectionMonitorTest {
             new MemberId(id),
             Optional.of(listen),
             members,
-            new Security.LoopbackOnly(),
+            security,
             Pace.DEFAULT,
             LogOptions.Beginning.ALLOWED);
     LogNode node = LogNode.open(options, new NoOpListener());

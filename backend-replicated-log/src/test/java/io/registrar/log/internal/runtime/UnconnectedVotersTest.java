@@ -35,6 +35,19 @@ class UnconnectedVotersTest {
   }
 
   @Test
+  void firewallsAreNotSuspectedIfOnlyOneSideUsesTls() {
+    UnconnectedVoters mixed =
+        new UnconnectedVoters(THREE, id -> "only one side uses TLS", name -> "<" + name + ">");
+    mixed.check(Set.of(TWO), 0);
+    mixed.check(Set.of(TWO), SECONDS.toNanos(30));
+    assertThat(mixed.warnings())
+        .singleElement()
+        .asString()
+        .contains("<log_tls_cert>")
+        .doesNotContain("firewall");
+  }
+
+  @Test
   void restartsInTurnDoNotAddUp() {
     for (int second = 0; second < 100; second++) {
       assertThat(at(second, second / 25 % 2 == 0 ? TWO : THREE)).isEmpty();

@@ -35,11 +35,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that prove who they are, and those that cannot. */
 @Tag("slow")
 class MutualTlsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
+  private static final String TLS_HERE = "TLS: this side does, and the other side does not";
+  private static final String TLS_THERE = "TLS: the other side does, and this side does not";
 
   @TempDir static Path directory;
 
@@ -139,6 +143,40 @@ class MutualTlsTest {
                       && plain.refused(RejectReason.NOT_OURS) > 0);
       assertUnreached(one, 2);
       assertUnreached(plain, 1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void bothSidesSayThatOnlyOneUsesTls(boolean tlsDials) throws IOException {
+    try (LogCapture log = new LogCapture("io.registrar.log.net");
+        TestPeer secured = start(1, first);
+        TestPeer plain = start(2, new Security.Insecure())) {
+      TestPeer dialing = tlsDials ? secured : plain;
+      TestPeer dialed = tlsDials ? plain : secured;
+      dialing.knows(dialed);
+      Deadline deadline = Deadline.after(LONG);
+      for (String side : List.of(TLS_HERE, TLS_THERE)) {
+        deadline.await(
+            "the log says: " + side,
+            () ->
+                log.lines.stream().anyMatch(line -> line.contains(side + "; give --log_tls_cert")));
+      }
+      deadline.await(
+          "the dialer keeps the cause",
+          () -> failure(dialing, dialed.id.value()).contains(tlsDials ? TLS_HERE : TLS_THERE));
+      assertThat(log.lines)
+          .noneMatch(line -> line.contains("a packet of") || line.contains("rejects this"));
+    }
+  }
+
+  @Test
+  void aClientIsToldThatOnlyOneSideUsesTls() throws IOException {
+    try (TestPeer secured = start(1, first);
+        TestPeer plain = start(2, new Security.Insecure())) {
+      assertThat(ask(new Security.Insecure(), secured.network)).contains(TLS_THERE, "--log_tls_ca");
+      assertThat(ask(client, plain.network)).contains(TLS_HERE, "--log_tls_ca");
+      assertThat(ask(secondOfOthers, secured.network)).doesNotContain("only one side");
     }
   }
 
