@@ -1,7 +1,7 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.internal.OutOfMemory;
-import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,10 +117,15 @@ final class Dialer {
    * the removed member as a newer connection from here, and close the real one.
    */
   private boolean hasLeftItsAddress(InetSocketAddress configured, InetSocketAddress resolved) {
-    Optional<String> own =
-        connections.book.find(connections.options.self()).map(MemberAddress::write);
-    return !connections.book.isPresent(peer)
-        && (isTaken.test(resolved) || own.equals(Optional.of(MemberAddress.write(configured))));
+    AddressBook book = connections.book;
+    Stream<String> ofOthers =
+        book.all().entrySet().stream()
+            .filter(it -> it.getValue().getPort() == configured.getPort())
+            .filter(
+                it -> it.getKey().equals(connections.options.self()) || book.isPresent(it.getKey()))
+            .map(it -> it.getValue().getHostString());
+    return !book.isPresent(peer)
+        && (isTaken.test(resolved) || ofOthers.anyMatch(configured.getHostString()::equals));
   }
 
   synchronized boolean isConnectedTo(InetSocketAddress resolved) {

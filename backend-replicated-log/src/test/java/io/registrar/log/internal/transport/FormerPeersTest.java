@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +52,21 @@ class FormerPeersTest {
       one.network.addresses().setMembers(List.of(former));
       deadline.await(
           "a voter's wrong address is reported", () -> one.refused(RejectReason.OTHER_MEMBER) > 0);
+    }
+  }
+
+  @Test
+  void aFormerPeerIsNotDialedAtTheAddressOfAVoterThatIsDown() throws IOException {
+    try (TestPeer one = TestPeer.start(1)) {
+      MemberId former = new MemberId(2);
+      MemberId heir = new MemberId(3);
+      InetSocketAddress address = TestPeer.loopback(FreePorts.next());
+      one.network.addresses().setMembers(List.of(heir));
+      one.network.addresses().put(heir, address);
+      one.network.addresses().put(former, address);
+
+      deadline.await("a dial is due", () -> failure(one, former).isPresent());
+      assertThat(failure(one, former)).contains("another member has its address");
     }
   }
 
