@@ -126,7 +126,7 @@ final class LogMembers {
             deadline);
         return;
       }
-      String now = waiting.get();
+      String now = log.lostDisks().orElseGet(waiting);
       if (!retryable || deadline.hasPassed()) {
         throw new UnavailableException(
             "the membership change was not decided within "
@@ -194,6 +194,6 @@ final class LogMembers {
     return status
         .base()
         .map(base -> base.membership())
-        .orElseThrow(() -> new UnavailableException(ReplicaReadiness.describe(status, spelling)));
+        .orElseThrow(() -> new UnavailableException(ReplicaReadiness.describe(log, spelling)));
   }
 }

@@ -235,7 +235,7 @@ final class LogStorage implements Storage, MembershipAdmin, LocalFiles {
       why = "was refused (" + result.code() + ")";
     }
     return new UnavailableException(
-        what + " " + why + "; " + ReplicaReadiness.describe(log.status(), spelling));
+        what + " " + why + "; " + ReplicaReadiness.describe(log, spelling));
   }
 
   @Override
@@ -299,7 +299,9 @@ final class LogStorage implements Storage, MembershipAdmin, LocalFiles {
 
   @Override
   public List<String> warnings() {
-    return Stream.concat(otherLogs(), log.warnings().stream()).toList();
+    return Stream.of(log.lostDisks().stream(), otherLogs(), log.warnings().stream())
+        .flatMap(some -> some)
+        .toList();
   }
 
   @Override

@@ -58,7 +58,7 @@ final class RegistryClientHandler implements ClientHandler {
       answer.send(
           ResponseCodec.status(
               new MemberStatus(
-                  ReplicaReadiness.describe(here.log().status(), here.spelling()), here.gauges())));
+                  ReplicaReadiness.describe(here.log(), here.spelling()), here.gauges())));
     } else if (request instanceof ClientRequest.ReadState) {
       state(here, answer);
     } else if (request instanceof ClientRequest.ReadChanges it) {

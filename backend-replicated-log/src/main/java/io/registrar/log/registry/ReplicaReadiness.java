@@ -46,7 +46,7 @@ final class ReplicaReadiness {
           "this member of the log does not vote yet after waiting "
               + deadline
               + "; "
-              + describe(status, spelling));
+              + describe(log, spelling));
     }
   }
 
@@ -91,6 +91,20 @@ final class ReplicaReadiness {
       }
     }
     return result;
+  }
+
+  /**
+   * The member's status, which promises no progress if lost disks rule that out. It leaves the ways
+   * out to the warnings, because an exception's text may be shown after they have ceased to apply.
+   */
+  static String describe(LogMember log, OptionSpelling spelling) {
+    ReplicaStatus status = log.status();
+    return log.lostDisks().isEmpty()
+        ? describe(status, spelling)
+        : "member "
+            + status.member().id().value()
+            + " hears too few voters that still have their disks; its log and 'registrar status'"
+            + " say what to do";
   }
 
   /** A one-sentence, human-readable status. */
@@ -146,7 +160,7 @@ final class ReplicaReadiness {
           + "' to make it one, or stop it";
     }
     return "its disk is new, or was lost: it fetches the log from the other members, and"
-        + " votes once they have admitted it";
+        + " votes once they have admitted it, which takes a majority that kept its disks";
   }
 
   /**

@@ -2,6 +2,8 @@ package io.registrar.cli.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.registrar.cli.inspect.Cells;
+import io.registrar.internal.standing.LostDisks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The status reports of all masters in a cluster. */
 record Cluster(List<MasterReport> masters) {
@@ -53,6 +56,29 @@ record Cluster(List<MasterReport> masters) {
               + "; stop the masters of all but one, and correct their storage");
     }
     return splits;
+  }
+
+  /** The masters' warnings, each once. */
+  Stream<String> warnings() {
+    return masters.stream()
+        .flatMap(master -> master.status().path("warnings").valueStream())
+        .map(JsonNode::asText)
+        .distinct();
+  }
+
+  /**
+   * What the masters advise if new disks rule out a majority. Wrong advice can give two leaders, so
+   * a master that leads or has doubts overrules those that may be cut off from it.
+   */
+  List<String> lostDisks() {
+    if (leader().isPresent()) {
+      return List.of();
+    }
+    return LostDisks.BY_RANK.stream()
+        .map(words -> warnings().filter(it -> it.startsWith(words)).map(Cells::printable).toList())
+        .filter(said -> !said.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   /** A warning if only masters that never lead stand by. One worker may be all that is wanted. */

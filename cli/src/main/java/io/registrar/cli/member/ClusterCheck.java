@@ -36,6 +36,7 @@ final class ClusterCheck {
     found.addAll(cluster.splits());
     if (cluster.leader().isEmpty()) {
       found.add(NO_LEADER);
+      found.addAll(cluster.lostDisks());
     }
   }
 
@@ -110,7 +111,10 @@ final class ClusterCheck {
     return answered < cluster.members().size();
   }
 
-  private static String meaning(String state) {
+  private String meaning(String state) {
+    if (!cluster.lostDisks().isEmpty()) {
+      return "its vote is missing";
+    }
     return state.equals("behind")
         ? "it is catching up, or cannot write to its disk; do not stop another member meanwhile"
         : "no recent contact; do not stop another member until it is back";

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.cli.inspect.Cells;
+import io.registrar.internal.standing.LostDisks;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -62,10 +63,9 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
     cluster.masters().stream()
         .flatMap(master -> master.status().path("overdue").valueStream())
         .forEach(some -> out.println(Cells.printable(overdue(some))));
-    cluster.masters().stream()
-        .flatMap(master -> master.status().path("warnings").valueStream())
-        .map(JsonNode::asText)
-        .distinct()
+    cluster
+        .warnings()
+        .filter(warning -> !LostDisks.isWarning(warning))
         .forEach(warning -> out.println("warning: " + Cells.printable(warning)));
     cluster
         .withoutSuccessor()

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.OutputForm;
+import io.registrar.internal.standing.LostDisks;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -75,8 +77,28 @@ public final class MemberVerb extends MasterVerb {
     }
     List<String> complaints = complaintsOfVoters(cluster, members);
     ClusterReport.printProblems(err(), complaints); // the output has only members
+    if (!members.isEmpty() && !areHealthy(members)) {
+      ClusterReport.printProblems(err(), check ? cluster.lostDisks() : lostDisks());
+    }
     boolean passes = !check || (areHealthy(members) && complaints.isEmpty());
     return passes ? ExitStatus.OK.status() : ExitStatus.NOT_KEPT.status();
+  }
+
+  /** Asks the other masters only to confirm a loss, so that a dead one delays no ordinary list. */
+  private List<String> lostDisks() throws InterruptedException {
+    try {
+      JsonNode status = client(STATUS_TIMEOUT).ask("GET", "/status", BodyPublishers.noBody());
+      return status
+              .path("warnings")
+              .valueStream()
+              .map(JsonNode::asText)
+              .anyMatch(LostDisks::isWarning)
+          ? cluster(STATUS_TIMEOUT).lostDisks()
+          : List.of();
+    } catch (CannotRunException e) {
+      LoggerFactory.getLogger(MemberVerb.class).debug("the list goes without the warnings", e);
+      return List.of();
+    }
   }
 
   /** Where there is no learner, a master is a voter's even if no member announces its address. */

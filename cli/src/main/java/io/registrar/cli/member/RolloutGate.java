@@ -16,6 +16,7 @@ record RolloutGate(Cluster cluster, int expected) {
     List<String> found = new ArrayList<>(cluster.splits());
     if (cluster.leader().isEmpty()) {
       found.add(ClusterCheck.NO_LEADER);
+      found.addAll(cluster.lostDisks());
     }
     // Even beyond the expected number: the new version is often started beside the old ones.
     cluster.masters().forEach(master -> master.complaint().ifPresent(found::add));

@@ -6,6 +6,7 @@ import io.javalin.http.HandlerType;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.spi.UnavailableException;
 import java.net.URI;
 import java.util.List;
@@ -14,8 +15,8 @@ import java.util.Set;
 
 /**
  * Redirects writes and leader-only reads from a standby to the leader. Status 307 preserves the
- * method and body. If there is no leader, clients are asked to retry. {@code /redirect} only
- * locates the leader.
+ * method and body. If there is no leader, clients are asked to retry, unless that cannot help.
+ * {@code /redirect} only locates the leader.
  */
 public record LeaderRedirect(Leader leader, ListenFlags listen) {
   public static final String PATH = "/redirect";
@@ -52,6 +53,13 @@ public record LeaderRedirect(Leader leader, ListenFlags listen) {
   }
 
   private void redirect(Context ctx, String target) {
+    Optional<String> lost = new StorageInfo(leader).lostDisks();
+    if (lost.isPresent()) {
+      ErrorMapper.answer(
+          RequestException.plain(503, "no master leads, and nothing was changed; " + lost.get()),
+          ctx);
+      return;
+    }
     try {
       Optional<URI> leaderAddress = leader.another();
       if (leaderAddress.isPresent()) {

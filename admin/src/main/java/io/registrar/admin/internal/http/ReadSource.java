@@ -3,6 +3,7 @@ package io.registrar.admin.internal.http;
 import io.javalin.http.Context;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.Registry;
 import io.registrar.spi.UnavailableException;
@@ -28,6 +29,10 @@ public record ReadSource(Leader leader) {
       ctx.header("Age", Long.toString(copy.age().toSeconds()));
       return copy.registry();
     } catch (UnavailableException e) {
+      Optional<String> lost = new StorageInfo(leader).lostDisks();
+      if (lost.isPresent()) {
+        throw RequestException.plain(503, "this master has no copy of the records; " + lost.get());
+      }
       throw new RequestException(
           503,
           "this master does not lead, and has no copy of the records ("

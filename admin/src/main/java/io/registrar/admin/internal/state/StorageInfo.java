@@ -2,6 +2,7 @@ package io.registrar.admin.internal.state;
 
 import io.registrar.Registrar;
 import io.registrar.RegistryHead;
+import io.registrar.internal.standing.LostDisks;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.Placement;
 import io.registrar.spi.HeadLookup;
@@ -42,6 +43,14 @@ public record StorageInfo(Leader leader) {
   /** The membership API; empty if the storage has none, or is not open yet. */
   public Optional<MembershipAdmin> members() {
     return storage().map(open -> open instanceof MembershipAdmin members ? members : null);
+  }
+
+  /** What an operator must do, if the storage's members have lost too many disks to elect. */
+  public Optional<String> lostDisks() {
+    return storage().filter(MembershipAdmin.class::isInstance).stream()
+        .flatMap(open -> open.warnings().stream())
+        .filter(LostDisks::isWarning)
+        .findFirst();
   }
 
   /** The storage; empty if it is not open yet. */

@@ -47,7 +47,13 @@ public final class ForcedRecovery {
     this.restored = RestoredState.from(stored);
     Member known = restored.member;
     if (known == null || restored.footing.isEmpty()) {
-      throw new IllegalArgumentException("the member never joined an ensemble");
+      throw new IllegalArgumentException(
+          restored.joined.flatMap(DurableRecord.Joined::ensemble).isPresent()
+              ? "the member's log was set aside or lost, or its disk is new, and it has not"
+                  + " fetched a copy; use the log of another member, or if none has one, restore a"
+                  + " backup"
+              : "it holds no entries; use the log of another member, or if there was a log and"
+                  + " none has it now, restore a backup");
     }
     this.member = known;
     this.footing = restored.footing.get();

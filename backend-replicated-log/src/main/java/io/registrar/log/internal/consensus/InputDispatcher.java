@@ -27,6 +27,7 @@ final class InputDispatcher {
   void dispatch(Input input) {
     if (input instanceof Input.Tick) {
       context.tick();
+      roles.census.tick();
       if (context.journal.isBatchEmpty()) {
         context.log.writeChosen();
       }

@@ -10,6 +10,7 @@ import io.registrar.log.internal.consensus.state.AwaitingSync;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Disks;
 import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
@@ -224,6 +225,11 @@ public final class Replica {
   /** The observed durable progress of the members, including this replica. */
   public List<Observation> observations() {
     return context.observations.all();
+  }
+
+  /** Which voters still have their disks, for reporting only. */
+  public Disks disks() {
+    return context.phase() == Phase.STOPPED ? Disks.UNKNOWN : roles.census.disks();
   }
 
   /** Whether a peer is fetching from here, and has more than one reply to go. */

@@ -5,6 +5,7 @@ import io.registrar.log.internal.consensus.leader.Coordinator;
 import io.registrar.log.internal.consensus.leader.ProposalQueue;
 import io.registrar.log.internal.consensus.leader.QuorumReads;
 import io.registrar.log.internal.consensus.membership.Bootstrap;
+import io.registrar.log.internal.consensus.membership.DiskCensus;
 import io.registrar.log.internal.consensus.membership.LeaderIdentityCheck;
 import io.registrar.log.internal.consensus.membership.MemberJoin;
 import io.registrar.log.internal.consensus.membership.MemberReplacement;
@@ -36,6 +37,7 @@ final class ReplicaRoles implements MessageHandler {
   final Coordinator coordinator;
   final MemberReplacement replacement;
   final LeaderIdentityCheck identityCheck;
+  final DiskCensus census;
   final QuorumReads reads;
   final MessageValidator validator;
 
@@ -51,6 +53,7 @@ final class ReplicaRoles implements MessageHandler {
     this.coordinator = new Coordinator(context, proposals, acceptor, learner, catchUpSender);
     this.replacement = new MemberReplacement(context, coordinator);
     this.identityCheck = new LeaderIdentityCheck(context, acceptor);
+    this.census = new DiskCensus(context);
     this.reads = new QuorumReads(context, proposals, learner);
     this.validator = new MessageValidator(context, this);
   }
@@ -82,10 +85,12 @@ final class ReplicaRoles implements MessageHandler {
     reads.onMessage(envelope);
     identityCheck.onMessage(envelope);
     replacement.onMessage(envelope);
+    census.onMessage(envelope);
   }
 
   void onForeign(Envelope envelope) {
     memberJoin.onForeign(envelope.message(), envelope);
+    census.onForeign(envelope);
   }
 
   /** Completes all pending requests after the replica has stopped. */

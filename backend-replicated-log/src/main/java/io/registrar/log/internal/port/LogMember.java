@@ -91,6 +91,9 @@ public interface LogMember extends AutoCloseable {
    */
   List<String> warnings();
 
+  /** What an operator must do, if so many disks are new that waiting gives no leader. */
+  Optional<String> lostDisks();
+
   /** A file that this member needs, and that somebody has deleted. May block. */
   Optional<Path> deletedFile();
 

@@ -27,6 +27,7 @@ final class ConnectionMonitor {
   private final TlsMismatches tls;
   private final UnconnectedVoters unconnected;
   private final MajorityMonitor majority;
+  private final UnaryOperator<String> spelling;
 
   /**
    * @param configured the members known on opening; used until the replica has a log
@@ -39,6 +40,7 @@ final class ConnectionMonitor {
     this.loop = loop;
     this.network = network;
     this.configured = configured;
+    this.spelling = spelling;
     MemberId self = loop.status().member().id();
     this.loopback = LoopbackListener.at(network.listening(), self, spelling);
     this.tls = new TlsMismatches(self, () -> network.certificateValidUntil().isPresent(), spelling);
@@ -54,7 +56,7 @@ final class ConnectionMonitor {
     loopback.ifPresent(it -> it.check(() -> elsewhere(members)));
     tls.check(members);
     unconnected.check(status.votes() ? search.missing() : Set.of(), now);
-    majority.check(search, causes().findFirst(), now);
+    majority.check(search, loop.metrics().peers().disks(), causes().findFirst(), now);
   }
 
   /** Empty once the replica has ended, since the checks end with it. */
@@ -69,6 +71,13 @@ final class ConnectionMonitor {
   private Stream<String> causes() {
     return Stream.of(tls.warning(), loopback.flatMap(LoopbackListener::warning))
         .flatMap(Optional::stream);
+  }
+
+  /** What to do, if new disks rule out a majority. */
+  Optional<String> lostDisks() {
+    return loop.status().hasEnded()
+        ? Optional.empty()
+        : loop.metrics().peers().disks().loss().map(loss -> LossAdvice.of(loss, spelling));
   }
 
   int unconnectedVoters() {

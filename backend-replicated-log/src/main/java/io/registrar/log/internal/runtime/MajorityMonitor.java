@@ -2,6 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import static java.util.stream.Collectors.joining;
 
+import io.registrar.log.internal.consensus.step.Disks;
 import io.registrar.log.internal.transport.PeerState;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaStatus;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * While too few members are reachable, periodically logs which are connected, which are missing,
- * and their addresses. Nothing else would explain why there is no leader. Used by one thread.
+ * and their addresses. If new disks rule out a majority, it logs the ways out instead. Nothing else
+ * would explain why there is no leader. Used by one thread.
  */
 final class MajorityMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(MajorityMonitor.class);
@@ -32,6 +34,7 @@ final class MajorityMonitor {
   private final UnaryOperator<String> spelling;
   private long warnAt;
   private boolean warned;
+  private Optional<Disks.Loss> lastLoss = Optional.empty();
 
   MajorityMonitor(
       MemberId self,
@@ -47,21 +50,34 @@ final class MajorityMonitor {
   /**
    * @param cause a known cause with its remedy, which takes the place of the guesses
    */
-  void check(Search search, Optional<String> cause, long now) {
-    if (search.isEnough()) {
-      if (warned) {
-        LOG.info("enough members of the log are reachable again: {}", names(search.answering()));
+  void check(Search search, Disks disks, Optional<String> cause, long now) {
+    boolean due = now - warnAt >= 0;
+    long usable = search.answering().stream().filter(id -> !disks.renewed().contains(id)).count();
+    if (disks.loss().isPresent()) {
+      if (due || !disks.loss().equals(lastLoss)) {
+        String advice = LossAdvice.of(disks.loss().get(), spelling);
+        warn("member " + self.value() + " finds no leader, and " + advice, now);
       }
-      warned = false;
+    } else if (usable >= search.needed()) {
+      // A connection comes before the status that tells which disk is behind it.
+      if (warned && disks.kept().size() >= search.needed()) {
+        LOG.info("enough members of the log are reachable again: {}", names(search.answering()));
+        warned = false;
+      }
       warnAt = now + FIRST_NANOS;
-    } else if (now - warnAt >= 0) {
-      warned = true;
-      warnAt = now + REPEAT_NANOS;
-      LOG.warn(describe(search) + cause.map(it -> "Also, " + it).orElseGet(this::guesses));
+    } else if (due && !search.missing().isEmpty()) {
+      warn(describe(search, disks) + cause.map(it -> "Also, " + it).orElseGet(this::guesses), now);
     }
+    lastLoss = disks.loss();
   }
 
-  private String describe(Search search) {
+  private void warn(String warning, long now) {
+    warned = true;
+    warnAt = now + REPEAT_NANOS;
+    LOG.warn(warning);
+  }
+
+  private String describe(Search search, Disks disks) {
     return "member "
         + self.value()
         + " reaches too few members of the log, so that no master can lead: "
@@ -70,7 +86,8 @@ final class MajorityMonitor {
         + search.all().size()
         + " are needed; reachable: "
         + names(search.answering())
-        + ". Unreachable: "
+        + (disks.renewed().isEmpty() ? "." : "; but " + LossAdvice.withoutVote(disks.renewed()))
+        + " Unreachable: "
         + search.missing().stream().map(describeMissing).collect(joining("; "))
         + ". Start those that are down. ";
   }
@@ -110,10 +127,6 @@ final class MajorityMonitor {
             return !reached && !id.equals(status.member().id());
           });
       return new Search(all, needed, answering);
-    }
-
-    boolean isEnough() {
-      return answering.size() >= needed;
     }
 
     SortedSet<MemberId> missing() {

@@ -37,7 +37,7 @@ final class NoticeLog {
                   + " the clone. See \"A cloned machine\" in the runbook";
         };
     LOG.warn(
-        "the log's store is set aside ({}); its entries are fetched from the other members. {}",
+        "the log's store is set aside ({}); its entries are fetched from the other members, if they have them. {}",
         cause,
         why);
   }

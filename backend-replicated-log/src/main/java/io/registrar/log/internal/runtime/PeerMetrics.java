@@ -3,6 +3,7 @@ package io.registrar.log.internal.runtime;
 import io.registrar.log.internal.consensus.Replica;
 import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.model.Observation;
+import io.registrar.log.internal.consensus.step.Disks;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
@@ -24,13 +25,15 @@ import java.util.TreeSet;
  * @param behind those not known to support the newest protocol version
  * @param feedsALaggard see {@link Replica#feedsALaggard}
  * @param holdingBack see {@link Replica#holdingBack}
+ * @param disks see {@link Replica#disks}
  */
 public record PeerMetrics(
     Ballot promised,
     SortedMap<MemberId, Long> lags,
     SortedSet<MemberId> behind,
     boolean feedsALaggard,
-    List<MemberId> holdingBack) {
+    List<MemberId> holdingBack,
+    Disks disks) {
   /** The view of a replica that has observed no peers. */
   static final PeerMetrics NONE =
       new PeerMetrics(
@@ -38,7 +41,8 @@ public record PeerMetrics(
           Collections.emptySortedMap(),
           Collections.emptySortedSet(),
           false,
-          List.of());
+          List.of(),
+          Disks.UNKNOWN);
 
   static PeerMetrics of(Replica replica) {
     Ballot promised = Ballot.NONE;
@@ -73,7 +77,8 @@ public record PeerMetrics(
         Collections.unmodifiableSortedMap(lags),
         Collections.unmodifiableSortedSet(behind),
         replica.feedsALaggard(),
-        replica.holdingBack());
+        replica.holdingBack(),
+        replica.disks());
   }
 
   private static Set<MemberId> voters(Membership membership) {

@@ -135,6 +135,11 @@ public final class RunningMember implements LogMember {
   }
 
   @Override
+  public Optional<String> lostDisks() {
+    return node.connections().flatMap(ConnectionMonitor::lostDisks);
+  }
+
+  @Override
   public Optional<Path> deletedFile() {
     return node.deletedFile();
   }

@@ -57,7 +57,10 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
     }
     if (!damaged.isEmpty()) {
       throw new IOException(
-          home + " is damaged: " + damaged.get(0) + "; use the log of another surviving member");
+          home
+              + " is damaged: "
+              + damaged.get(0)
+              + "; use the log of another surviving member, or if none has one, restore a backup");
     }
     try {
       return new SurvivingLog(home, ForcedRecovery.of(records));

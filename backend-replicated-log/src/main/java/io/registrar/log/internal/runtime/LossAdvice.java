@@ -1,0 +1,78 @@
+package io.registrar.log.internal.runtime;
+
+import static java.util.stream.Collectors.joining;
+
+import io.registrar.internal.standing.LostDisks;
+import io.registrar.log.internal.consensus.step.Disks.Loss;
+import io.registrar.log.paxos.MemberId;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * Tells an operator what to do about lost disks. The text does not name the member that speaks, so
+ * that {@code registrar status} prints it once for all that agree.
+ */
+final class LossAdvice {
+  private static final String WAYS_OUT =
+      " an old disk back if you can, or else follow \"A lost majority\" in the runbook";
+
+  private LossAdvice() {}
+
+  static String of(Loss loss, UnaryOperator<String> spelling) {
+    return switch (loss.finding()) {
+      case MAJORITY_LOST ->
+          LostDisks.ADVICE + "the log's majority is lost. " + count(loss) + " Bring" + WAYS_OUT;
+      case VOTERS_UNHEARD ->
+          LostDisks.ADVICE
+              + "start or reconnect "
+              + members(loss.toAsk())
+              + ", which may know of a later change of members. "
+              + count(loss)
+              + " Only if no further member can be started, bring"
+              + WAYS_OUT;
+      case UNCONFIRMED ->
+          LostDisks.UNCONFIRMED
+              + "ask "
+              + members(loss.toAsk())
+              + " with 'registrar status', since a member without a vote cannot be sure. "
+              + count(loss)
+              + " Only if that is confirmed, bring"
+              + WAYS_OUT;
+      case STRANGERS_UNHEARD ->
+          LostDisks.DOUBT
+              + "start or reconnect "
+              + members(loss.toAsk())
+              + ", which "
+              + spelling.apply("log_members")
+              + " lists and the membership does not. "
+              + count(loss)
+              + " If a listed member is gone for good, restart the masters without it in that"
+              + " list, and they will say what to do";
+      case EVERY_LOG_LOST ->
+          LostDisks.ADVICE
+              + "there was a log, but none of "
+              + members(loss.voters())
+              + " has it now. Bring an old disk back if you can, or else restore a backup, as"
+              + " \"Every log is lost\" in the runbook describes";
+    };
+  }
+
+  private static String count(Loss loss) {
+    return "A leader needs "
+        + (loss.voters().size() / 2 + 1)
+        + " of "
+        + members(loss.voters())
+        + ", but "
+        + withoutVote(loss.renewed());
+  }
+
+  static String withoutVote(List<MemberId> renewed) {
+    return members(renewed)
+        + " cannot vote, after starting on a new, emptied, damaged or rolled-back disk.";
+  }
+
+  private static String members(List<MemberId> ids) {
+    return (ids.size() == 1 ? "member " : "members ")
+        + ids.stream().map(id -> String.valueOf(id.value())).collect(joining(", "));
+  }
+}
