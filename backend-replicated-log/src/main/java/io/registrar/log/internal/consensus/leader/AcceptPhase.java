@@ -125,11 +125,11 @@ public final class AcceptPhase extends CoordinatorPhase {
     return next.members().stream().filter(this::isAlive).count() >= next.quorum();
   }
 
-  /** Whether a majority of the other voters has answered recently. */
+  /** Whether the other voters that have answered recently are a quorum by themselves. */
   public boolean hasQuorumWithout(Member one) {
     List<Member> others =
         membership.members().stream().filter(member -> !member.equals(one)).toList();
-    return others.stream().filter(this::isAlive).count() > others.size() / 2;
+    return others.stream().filter(this::isAlive).count() >= membership.quorum();
   }
 
   /**

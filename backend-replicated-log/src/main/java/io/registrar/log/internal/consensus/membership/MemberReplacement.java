@@ -29,8 +29,9 @@ import java.util.stream.Stream;
  *       The refusal is sent right after hearing the joining replica, because messages to a shared
  *       id go to the process heard last.
  *   <li>An incarnation is replaced only if it has been silent for {@link Timing#silence} under this
- *       coordinator, the joining replica has nearly caught up or keeps pace, and a majority of the
- *       other voters responds. The joining replica needs their promises before its first vote.
+ *       coordinator, the joining replica has nearly caught up or keeps pace, and a quorum responds
+ *       without it. The joining replica needs their promises before its first vote. With fewer, the
+ *       entry would wait, and an old disk that is brought back would vote itself out.
  *   <li>If two incarnations of a new id were heard recently, neither is added: one may be dead, and
  *       the new quorum may depend on it.
  *   <li>A learner heard at only one moment is never admitted: the status may be old and its sender
