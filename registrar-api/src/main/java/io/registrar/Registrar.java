@@ -72,7 +72,9 @@ public final class Registrar implements AutoCloseable {
   private static Registrar recoverWith(
       Storage storage, RegistrarOptions options, KnownRecords known) throws RecoveryException {
     try {
-      return new Registrar(storage, options.setup(), known);
+      Registrar registrar = new Registrar(storage, options.setup(), known);
+      registrar.inner.handedOut();
+      return registrar;
     } catch (UnfitRegistryException e) {
       throw new RecoveryException(e);
     }

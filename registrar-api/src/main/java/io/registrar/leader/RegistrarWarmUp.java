@@ -59,6 +59,7 @@ final class RegistrarWarmUp {
             return edit.get(MasterInfo.TYPE, MasterInfo.LEADING);
           },
           Principal.MASTER);
+      TopPackage.access().behind(registrar).handedOut();
       listener.rehearse(registrar);
     }
   }

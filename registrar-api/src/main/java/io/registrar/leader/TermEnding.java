@@ -115,6 +115,7 @@ final class TermEnding {
         return over.join();
       }
       listeners.start();
+      registrar.handedOut();
       return listeners.stop(over.join(), FOR_THE_LISTENER);
     } finally {
       closeAndResign.run();

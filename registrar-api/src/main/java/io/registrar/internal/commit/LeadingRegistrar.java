@@ -274,6 +274,11 @@ public final class LeadingRegistrar {
     return end != null && end.reason() != Termination.Reason.CLOSED;
   }
 
+  /** Lets the graces run out, since all of the embedder's code can now have this registrar. */
+  public void handedOut() {
+    stalls.handedOut();
+  }
+
   /** Stops record expiry and the marking of agents, as clients can no longer reach this term. */
   public void markEnding() {
     stalls.markTermEnding();

@@ -36,6 +36,7 @@ public abstract class TopPackage {
     return Objects.requireNonNull(installed);
   }
 
+  /** No lease expires in the result before {@link LeadingRegistrar#handedOut}. */
   public abstract Registrar recover(Storage storage, Setup setup, KnownRecords known)
       throws UnfitRegistryException;
 

@@ -37,6 +37,15 @@ final class Grace {
     return nowMillis - begunAtMillis < lengthMillis;
   }
 
+  /**
+   * Notes the wait for the hand-out. It comes only once, so the lowest threshold does not apply.
+   */
+  void handedOutAfter(long millis, long nowMillis) {
+    if (millis > Math.min(thresholdMillis, lengthMillis / RENEWALS)) {
+      begunAtMillis = nowMillis;
+    }
+  }
+
   /** Notes one unbroken wait of writes. Short waits do not add up: they only delay a renewal. */
   void waited(long millis, long nowMillis) {
     if (millis > thresholdMillis) {

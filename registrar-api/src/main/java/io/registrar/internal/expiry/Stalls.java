@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -29,6 +30,7 @@ public final class Stalls {
   private final TermClock clock;
   private final LongSupplier heldUpMillis;
   private final LongSupplier nanoTime;
+  private final long begunAtNanos;
   private final Map<String, Grace> graces = new HashMap<>();
 
   /** A wait in the queue up to this length changes no extension, and so need not take the lock. */
@@ -39,6 +41,9 @@ public final class Stalls {
 
   /** Never becomes false again. */
   private volatile boolean termEnding;
+
+  /** How long the registrar waited to be handed out. Empty while it still waits. */
+  private volatile OptionalLong handOutMillis = OptionalLong.empty();
 
   // The other fields, and the state of each grace, are guarded by this.
 
@@ -60,6 +65,9 @@ public final class Stalls {
    */
   private long undecidedMillis;
 
+  /** Whether the graces have been told of the hand-out. None runs out before that. */
+  private boolean handOutNoted;
+
   /** True until {@link #ignoreWaits}. */
   private boolean countsWaits = true;
 
@@ -74,7 +82,8 @@ public final class Stalls {
     this.heldUpMillis = heldUpMillis;
     this.clock = clock;
     this.nanoTime = nanoTime;
-    measuredAtNanos = nanoTime.getAsLong();
+    begunAtNanos = nanoTime.getAsLong();
+    measuredAtNanos = begunAtNanos;
     for (RecordType<?> type : types) {
       if (!type.grace().isZero()) {
         graces.put(type.kind(), new Grace(type.grace(), type.expiry().orElseThrow().retention()));
@@ -85,6 +94,16 @@ public final class Stalls {
 
   public boolean anyTypeHasGrace() {
     return !graces.isEmpty();
+  }
+
+  /**
+   * The embedder has the registrar, so renewals can arrive. The wait until now counts in real time,
+   * because a test may already have set its clock beyond the grace. This method calls no foreign
+   * clock, and takes no lock that such a call could hold.
+   */
+  public void handedOut() {
+    handOutMillis =
+        OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - begunAtNanos));
   }
 
   /** The term takes no more requests, so no record of any type may expire in it. */
@@ -184,7 +203,7 @@ public final class Stalls {
   }
 
   private synchronized boolean holds(Grace grace) {
-    return grace.holds(measure());
+    return grace.holds(measure()) || !handOutNoted;
   }
 
   /** Stops counting waits, for tests that set the clock and may pause for any real time. */
@@ -197,8 +216,14 @@ public final class Stalls {
    * called ten times a second, so a longer time is a pause of the process.
    */
   public synchronized long measure() {
+    OptionalLong handOut = handOutMillis; // before the clocks, which then show a later moment
     long nanos = nanoTime.getAsLong();
     long nowMillis = clock.led();
+    if (!handOutNoted && handOut.isPresent()) {
+      handOutNoted = true;
+      long millis = countsWaits ? handOut.getAsLong() : 0;
+      graces.values().forEach(grace -> grace.handedOutAfter(millis, nowMillis));
+    }
     long passedMillis = Math.max(0, nowMillis - measuredAtMillis);
     // A trusted clock that is set forward, as in a test, has not paused the process.
     long realMillis = TimeUnit.NANOSECONDS.toMillis(nanos - measuredAtNanos) + 1;

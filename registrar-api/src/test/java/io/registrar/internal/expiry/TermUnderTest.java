@@ -46,6 +46,7 @@ final class TermUnderTest {
     ClockLags lags = ClockLags.of(writer.records(), nanoTime, writer::submit);
     clock = new MeasuringClock(wall, nanoTime, lags, writer.records(), "" + number, kinds);
     stalls = new Stalls(types, clock, nanoTime, writer::heldUpMillis);
+    stalls.handedOut();
     writer.reportTo(stalls);
     ForeignCalls calls = new ForeignCalls();
     CompletableFuture<Void> end = new CompletableFuture<>();
