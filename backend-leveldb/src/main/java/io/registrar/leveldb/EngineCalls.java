@@ -18,6 +18,8 @@ import org.iq80.leveldb.DB;
  * channel in use, for all threads. Thread-safe.
  */
 final class EngineCalls implements AutoCloseable {
+  private static final String THREAD = "leveldb-call";
+
   private final Executor threads;
 
   /** A call without a result. */
@@ -30,11 +32,22 @@ final class EngineCalls implements AutoCloseable {
     threads =
         database instanceof JniDB
             ? Runnable::run
-            : Executors.newCachedThreadPool(Daemons.named("leveldb-call"));
+            : Executors.newCachedThreadPool(Daemons.named(THREAD));
   }
 
   /** Waits uninterruptibly for the call, and returns its result or rethrows its exception. */
   <T> T call(Supplier<T> call) {
+    return callOn(threads, call);
+  }
+
+  /**
+   * Like {@link #call}, before there is a database: on a private thread that ends with the call.
+   */
+  static <T> T callOnce(Supplier<T> call) {
+    return callOn(task -> Daemons.named(THREAD).newThread(task).start(), call);
+  }
+
+  private static <T> T callOn(Executor threads, Supplier<T> call) {
     try {
       return CompletableFuture.supplyAsync(call, threads).join();
     } catch (CompletionException e) {

@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.internal.Causes;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.OptionSpelling;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class Engines {
             "LevelDB's native library cannot be loaded on "
                 + platform
                 + " ("
-                + e.getMessage()
+                + Causes.describe(e)
                 + "); use "
                 + spelling.of("leveldb_engine")
                 + "=java",
@@ -57,7 +58,7 @@ final class Engines {
           "LevelDB's native library cannot be loaded on {} ({}): using the Java port, which"
               + " reads and writes the same files",
           platform,
-          e.getMessage());
+          Causes.describe(e));
       return Engines::openJava;
     }
   }
@@ -88,9 +89,17 @@ final class Engines {
     // InternalError at some later access instead of an IOException.
     System.setProperty("leveldb.mmap", "false");
     try {
-      return PortLoader.open(options(), directory.toFile());
+      return EngineCalls.callOnce(() -> openPort(directory));
     } catch (UncheckedIOException e) {
       throw e.getCause();
+    }
+  }
+
+  private static DB openPort(Path directory) {
+    try {
+      return PortedFiles.openOrRelease(it -> PortLoader.open(options(), it.toFile()), directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

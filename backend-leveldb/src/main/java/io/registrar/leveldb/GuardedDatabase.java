@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.internal.Causes;
 import io.registrar.spi.ClosedException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -150,7 +151,7 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   private static EngineException failed(Throwable e) {
-    return new EngineException(String.valueOf(e.getMessage()), e);
+    return new EngineException(Causes.describe(e), e);
   }
 
   /** A consistent view of the database, whatever is written meanwhile. One thread reads it. */

@@ -9,13 +9,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.util.Map;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 
 /**
  * Loads a private copy of LevelDB's Java port, with {@link PortedFileNames} replacing the class
  * that names its files. This makes the backend independent of the default locale, which belongs to
- * the application, and of the application's own use of the port.
+ * the application, and of the application's own use of the port. The copy opens its files through
+ * {@link PortedFiles}.
  *
  * <p>It only requires that the classes can be read as resources. This holds for jars, directories,
  * and the loaders of executable jars and application servers.
@@ -23,7 +25,17 @@ import org.iq80.leveldb.Options;
 final class PortLoader extends ClassLoader {
   private static final String PORT = "org.iq80.leveldb.";
   private static final String ORIGINAL = "org/iq80/leveldb/impl/Filename";
-  private static final String REPLACEMENT = PortedFileNames.class.getName().replace('.', '/');
+  private static final String REPLACEMENT = pathOf(PortedFileNames.class);
+  private static final Map<String, String> REPLACEMENTS =
+      Map.of(
+          ORIGINAL,
+          REPLACEMENT,
+          "java/io/FileInputStream",
+          pathOf(PortedFiles.Input.class),
+          "java/io/FileOutputStream",
+          pathOf(PortedFiles.Output.class),
+          "java/io/RandomAccessFile",
+          pathOf(PortedFiles.Lockable.class));
 
   static {
     registerAsParallelCapable();
@@ -105,7 +117,11 @@ final class PortLoader extends ClassLoader {
     }
   }
 
-  /** Redirects a class's calls to the replacement by rewriting its constant pool. */
+  private static String pathOf(Class<?> type) {
+    return type.getName().replace('.', '/');
+  }
+
+  /** Redirects a class's calls to the replacements by rewriting its constant pool. */
   private static byte[] withReplacement(byte[] code) throws IOException {
     ByteArrayOutputStream linked = new ByteArrayOutputStream(code.length + REPLACEMENT.length());
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(code));
@@ -119,7 +135,7 @@ final class PortLoader extends ClassLoader {
         switch (tag) {
           case 1 -> {
             String text = in.readUTF();
-            out.writeUTF(text.equals(ORIGINAL) ? REPLACEMENT : text);
+            out.writeUTF(REPLACEMENTS.getOrDefault(text, text));
           }
           case 5, 6 -> {
             out.writeLong(in.readLong());

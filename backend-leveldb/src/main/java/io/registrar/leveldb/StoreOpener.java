@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.internal.Causes;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.StorageException;
@@ -84,7 +85,7 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     try {
       return engine.open(directory);
     } catch (IOException | RuntimeException e) {
-      String message = String.valueOf(e.getMessage());
+      String message = Causes.describe(e);
       if (LOCKED.stream().anyMatch(message::startsWith)) {
         throw new InUseException(
             directory
