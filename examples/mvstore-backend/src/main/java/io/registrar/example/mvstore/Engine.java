@@ -37,6 +37,7 @@ final class Engine {
 
   Engine(Path file) throws StorageException {
     lock = ProcessLock.take(file, Path.of(file + ".pid"), "--work_dir");
+    MVStore started = null;
     boolean opened = false;
     try {
       requireOwnFormat(file);
@@ -48,6 +49,7 @@ final class Engine {
               .autoCommitDisabled()
               .autoCommitBufferSize(0)
               .open();
+      started = store;
       records = store.openMap("records");
       heads = store.openMap("head");
       opened = true;
@@ -59,6 +61,9 @@ final class Engine {
       throw new UnavailableException(file + " cannot be used", e);
     } finally {
       if (!opened) {
+        if (started != null) {
+          started.closeImmediately();
+        }
         lock.close();
       }
     }

@@ -48,7 +48,13 @@ final class MvStoreStorage implements Storage {
   private volatile boolean closed;
 
   MvStoreStorage(Path file) throws StorageException {
-    engine = new Engine(file);
+    try {
+      // MVStore takes a read that was interrupted for damage, so it is opened on that thread too.
+      engine = run(() -> new Engine(file));
+    } catch (StorageException | RuntimeException e) {
+      thread.shutdown();
+      throw e;
+    }
   }
 
   /** A task with exclusive access to the engine. */
