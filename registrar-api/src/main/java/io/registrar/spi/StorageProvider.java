@@ -46,11 +46,13 @@ public interface StorageProvider {
   default void checkTarget(StorageSettings settings) throws IncompatibleException {}
 
   /**
-   * Opens a registry, creating an empty one where there is none. Fences no session.
+   * Opens a registry, creating an empty one where there is none. Fences no session. A call that
+   * fails or is interrupted releases every lock, thread and connection that it has taken (rule
+   * 6.4).
    *
    * @param settings which registry, where, and the provider's own options
    * @param timeout the call's time limit, more than zero (rule 5.4)
-   * @throws UnavailableException if the engine cannot be reached
+   * @throws UnavailableException if the engine cannot be reached, or an interrupt ends the call
    * @throws InUseException if only one process may open it, and another has (rule 6.3)
    * @throws DamagedException if the stored bytes were found changed or lost (rule 7.1)
    * @throws IncompatibleException if the stored data has another format, or the engine's settings

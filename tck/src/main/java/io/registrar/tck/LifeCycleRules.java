@@ -81,8 +81,10 @@ interface LifeCycleRules extends RuleGroup {
 
   @Rule(
       value = "6.4",
-      expects = "many cycles of open and close leave no more threads and files than the first",
-      lookAt = "executors, pools, watchers, lock files and snapshots that close() forgets")
+      expects =
+          "many cycles of open and close leave no more threads and files than the first, and an open that is interrupted or times out leaves nothing that refuses the next",
+      lookAt =
+          "executors, pools, watchers, lock files and snapshots that close() or a failing open() forgets")
   default void rule_6_4_openAndCloseLeakNothing() throws Exception {
     try (ChildJvm child = underTest().child(OpenAndClose.class, underTest().target())) {
       Assertions.assertEquals("ok", child.await("ok"), "a process that opens and closes");

@@ -13,7 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * [Internal] A process that opens, uses and closes a storage a hundred times, or for ten seconds
  * where that is slow, and prints {@code ok} if that has left no more threads and files than the
- * first times did. It is a separate process so that no unrelated threads and files are counted.
+ * first times did. The same must then hold for {@link AbandonedOpens}. It is a separate process so
+ * that no unrelated threads and files are counted.
  *
  * @hidden
  */
@@ -25,6 +26,9 @@ public final class OpenAndClose {
   private static final int LEAST_CYCLES = 20;
 
   private static final Duration LONGEST = Duration.ofSeconds(10);
+
+  private static final int LEAST_ABANDONED = 8;
+  private static final Duration ABANDONING = Duration.ofMillis(500);
 
   /** Threads that were told to end may need a moment. */
   private static final Duration SETTLED = Duration.ofSeconds(30);
@@ -54,13 +58,35 @@ public final class OpenAndClose {
     while (done < CYCLES && (done < LEAST_CYCLES || !enough.hasPassed())) {
       cycles.openAndUse(done++);
     }
-    ProcessResources after = settled(before);
-    if (!after.within(before)) {
-      throw new AssertionError("before: " + before + "\nafter " + done + " cycles: " + after);
-    }
+    requireNoMoreThan(before, done + " cycles");
+    cycles.abandonOpens();
     System.out.println("ok");
     // The engine's process-wide threads must not keep this process alive.
     Runtime.getRuntime().halt(0);
+  }
+
+  private void abandonOpens() throws IOException {
+    AbandonedOpens opens = new AbandonedOpens();
+    // A client may start a process-wide thread at its first interrupt or its first timeout.
+    opens.round(0, target);
+    opens.round(1, target);
+    ProcessResources before = ProcessResources.now();
+    String name = target.registry().text();
+    String stem = name.substring(Math.max(0, name.length() - 56));
+    Deadline enough = Deadline.after(ABANDONING);
+    int done = 0;
+    for (; done < CYCLES && (done < LEAST_ABANDONED || !enough.hasPassed()); done++) {
+      // Creating a registry has steps of its own.
+      opens.round(done, done % 5 == 2 ? target.named(stem + "-" + done) : target);
+    }
+    requireNoMoreThan(before, done + " opens that were interrupted or timed out");
+  }
+
+  private static void requireNoMoreThan(ProcessResources before, String done) throws IOException {
+    ProcessResources after = settled(before);
+    if (!after.within(before)) {
+      throw new AssertionError("before: " + before + "\nafter " + done + ": " + after);
+    }
   }
 
   /** Waits until resource use is back at the baseline or stops changing, and returns it. */

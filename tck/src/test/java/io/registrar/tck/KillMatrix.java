@@ -169,6 +169,8 @@ final class KillMatrix {
     add("6.3", BrokenRestarts.NamesNoHolder.class, "the refusal does not name the holder");
     add("6.4", BrokenSessions.LeaksAThread.class, "a thread is left at each close");
     add("6.4", BrokenRestarts.LeaksAFile.class, "a file is left open at each close");
+    add("6.4", BrokenOpens.KeepsItsLock.class, "an interrupted open keeps the lock");
+    add("6.4", BrokenOpens.LeavesAThread.class, "an interrupted open leaves a thread");
     add("6.5", BrokenCorners.NamesOneLeaderForAll.class, "the leader is another registry's");
     add("6.5", BrokenCorners.HasOneJournalForAll.class, "a feed tells another registry's changes");
     add("6.5", BrokenSessions.FoldsRegistryNames.class, "a.b and a_b are one registry");
