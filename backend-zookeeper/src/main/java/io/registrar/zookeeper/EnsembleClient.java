@@ -88,7 +88,10 @@ final class EnsembleClient implements AutoCloseable {
                   + " could be reached within "
                   + deadline
                   + ensemble.probe.cause()
-                  + ": check the address, and that they run and have a quorum");
+                  + ": check the address, and that they run and have a quorum"
+                  + ServersInPath.of(connection.address())
+                      .map(mistake -> "; " + mistake.explanation())
+                      .orElse(""));
     }
     new SessionTimeout(connection.sessionTimeout(), ensemble.sessionTimeout())
         .difference(connection.spelling())

@@ -154,7 +154,8 @@ final class RegistryTree {
     return Op.create(path, data, ensemble.connection().access().list(), CreateMode.PERSISTENT);
   }
 
-  private boolean exists(Deadline deadline) throws StorageException, NoAnswerException {
+  /** Whether the registry is there; validates it as {@link #open} does, and creates nothing. */
+  boolean exists(Deadline deadline) throws StorageException, NoAnswerException {
     MultiResponse multiResponse =
         ensemble.callWithRetries(
             List.of(

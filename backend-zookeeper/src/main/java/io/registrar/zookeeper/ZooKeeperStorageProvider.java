@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
  * [For embedders] {@code --registry=zookeeper --zk=zk://host1:2181,host2:2181/path}: an existing
@@ -114,7 +115,14 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
     Storage opened = null;
     try {
       RegistryTree tree = new RegistryTree(ensemble, layout, settings.registry(), formats);
-      tree.open(deadline);
+      Optional<ServersInPath> mistake = ServersInPath.of(connection.address());
+      if (mistake.isEmpty()) {
+        tree.open(deadline);
+      } else if (tree.exists(deadline)) {
+        LoggerFactory.getLogger(ZooKeeperStorageProvider.class).warn(mistake.get().warning());
+      } else {
+        throw mistake.get().refusal();
+      }
       new BufferProbe(ensemble).requires(budget.maxRequestBytes(), deadline);
       opened = new ZooKeeperStorage(ensemble, layout, tree, budget);
       return opened;

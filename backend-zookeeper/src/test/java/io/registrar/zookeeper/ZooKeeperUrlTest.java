@@ -3,6 +3,7 @@ package io.registrar.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,5 +51,25 @@ class ZooKeeperUrlTest {
     assertThatThrownBy(() -> ZooKeeperUrl.parse(url))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageNotContaining("hunter2");
+  }
+
+  @Test
+  void aPathAfterEachServerIsNoticedInEverySpelling() {
+    for (String server : List.of("b", "b:2181", "zk-2.example", "10.0.0.2", "u:p@b:1", "b,c")) {
+      for (String path : List.of("/", "/shop", "/shop/", "/teams/shop", "/eu,us")) {
+        for (int more = 1; more <= 4; more++) {
+          String address = "zk://a" + path + ("," + server + path).repeat(more);
+          assertThat(ServersInPath.of(ZooKeeperUrl.parse(address))).as(address).isPresent();
+        }
+      }
+    }
+    assertThat(List.of("/shop,b:2181", "/shop,b:2181/other", "/shop,10.0.0.2"))
+        .allMatch(path -> ServersInPath.of(ZooKeeperUrl.parse("zk://a" + path)).isPresent());
+  }
+
+  @Test
+  void otherCommasAndColonsInAPathAreNoServers() {
+    assertThat(List.of("/", "/eu,us", "/eu,us/shop", "/ou=a,dc=b", "/shop:8080", "/v1.0,v1.1"))
+        .noneMatch(path -> ServersInPath.of(ZooKeeperUrl.parse("zk://a,b" + path)).isPresent());
   }
 }
