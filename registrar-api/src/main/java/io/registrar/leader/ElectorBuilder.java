@@ -251,6 +251,9 @@ public final class ElectorBuilder {
             crashDetection,
             lateRunLimit);
     settings.registrar().witness().map(Witness::file).ifPresent(ElectorBuilder::warnOfOtherWitness);
+    if (storage.equals("in_memory") && settings.registrar().witness().isEmpty()) {
+      warnOfIgnoredWitness(Witness.in(workDirectory, storage, name).file());
+    }
     warnOfDropped(LeaderListener.all(replaced.toArray(LeaderListener[]::new)), listener);
     return LeaderElector.begin(source.apply(this), settings, listener);
   }
@@ -269,6 +272,18 @@ public final class ElectorBuilder {
                     dropped);
           }
         });
+  }
+
+  /** A test's storage may have slipped into the settings of a real master. */
+  private static void warnOfIgnoredWitness(Path witness) {
+    if (Files.exists(witness)) {
+      LoggerFactory.getLogger(ElectorBuilder.class)
+          .warn(
+              "the storage 'in_memory' begins empty and keeps nothing, but the witness {} shows that"
+                  + " this work directory belongs to a stored registry; unless this is a test,"
+                  + " choose the storage that the witness names",
+              witness);
+    }
   }
 
   /** A witness under the default name is not adopted, because it may be another registry's. */
