@@ -164,7 +164,7 @@ public final class MovedRegistry {
               + source.note()
               + ", and "
               + found
-              + "; check the target's flags and mounts, or, if it is lost for good, save the source"
+              + "; check the target's settings and mounts, or, if it is lost for good, save the source"
               + " with 'registrar snapshot save' and restore that file");
     }
 
@@ -178,7 +178,7 @@ public final class MovedRegistry {
         throw new IncompatibleException(
             "this move is complete, and the registry has since moved "
                 + there.note()
-                + "; start the masters with those flags");
+                + "; start the masters with those settings");
       }
     }
 

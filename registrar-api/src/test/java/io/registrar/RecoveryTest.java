@@ -143,7 +143,8 @@ class RecoveryTest {
     assertThatThrownBy(() -> Registrar.recover(new ScriptedStorage(Capability.DURABLE), other))
         .isInstanceOf(RecoveryException.class)
         .hasMessageContaining("'fake'")
-        .hasMessageContaining("--registry=fake")
+        .hasMessageContaining("choose the storage 'fake'")
+        .hasMessageNotContaining("--registry")
         .hasMessageContaining(work.resolve("registry.witness").toString());
   }
 

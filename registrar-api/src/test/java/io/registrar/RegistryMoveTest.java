@@ -107,7 +107,7 @@ class RegistryMoveTest {
     Files.copy(work.resolve(Witness.FILE_NAME), other.resolve(Witness.FILE_NAME));
     move(target).run(Registrar.recover(old, in("old")));
     Witness there = Witness.in(other, "new");
-    assertThatThrownBy(there::requireSameBackend).hasMessageContaining("--registry=old");
+    assertThatThrownBy(there::requireSameBackend).hasMessageContaining("choose the storage 'old'");
     RegistrarOptions before =
         RegistrarOptions.leading(plain().master()).witness(Witness.in(other, "old")).build();
     assertThatThrownBy(() -> Registrar.recover(old, before))
@@ -126,11 +126,11 @@ class RegistryMoveTest {
     ScriptedStorage foreign = new ScriptedStorage(Capability.DURABLE);
     assertThatThrownBy(() -> Registrar.recover(foreign, in(other, "new")))
         .as("an empty one")
-        .hasMessageContainingAll("are in the registry storage 'old'", "use --registry=old");
+        .hasMessageContainingAll("are in the registry storage 'old'", "choose the storage 'old'");
     Registrar.recover(foreign, plain()).close();
     assertThatThrownBy(() -> Registrar.recover(foreign, in(other, "new")))
         .as("another one")
-        .hasMessageContainingAll("are in the registry storage 'old'", "use --registry=old");
+        .hasMessageContainingAll("are in the registry storage 'old'", "choose the storage 'old'");
     Registrar.recover(target, in(other, "new")).close();
     assertThat(Witness.in(other, "new").otherBackend()).isEmpty();
   }
@@ -217,7 +217,7 @@ class RegistryMoveTest {
         .containsExactly(RegistryState.ACTIVE, RegistryState.MOVED);
     assertThatThrownBy(() -> Registrar.recover(target, plain()))
         .hasMessageContaining("zk://...@host/a")
-        .hasMessageContainingAll("back to --registry=old", "start this master with those flags");
+        .hasMessageContainingAll("back to --registry=old", "start this master with those settings");
     assertThat(Witness.in(work, "old").otherBackend())
         .as("this machine had been told of the new place")
         .contains("new");
@@ -278,7 +278,7 @@ class RegistryMoveTest {
         .run(Registrar.recover(old, plain()));
 
     assertThatThrownBy(() -> new RegistryReader(old, in(other, "old")).check())
-        .hasMessageContaining("start this master with those flags; each master keeps its own");
+        .hasMessageContaining("start this master with those settings; each master keeps its own");
     assertThatThrownBy(() -> Registrar.recover(target, in(other, "new")))
         .as("the move is recorded without an earlier witness")
         .hasMessageContaining("the registry storage is empty");

@@ -44,7 +44,7 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
         throw refused(
             "the registry has left the system "
                 + next
-                + " before, and running masters never return: restart them with --jdbc_accept_system="
+                + " before, and running masters never return: restart them with the option jdbc_accept_system="
                 + next
                 + ", or use a newly initialized server");
       }

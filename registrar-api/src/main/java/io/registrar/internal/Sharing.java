@@ -12,17 +12,17 @@ public enum Sharing {
   @JsonEnumDefaultValue
   @JsonProperty("UNKNOWN")
   UNKNOWN(
-      "each master keeps its own --work_dir and member id, and none can use a storage on another"
+      "each master keeps its own work directory and member id, and none can use a storage on another"
           + " machine's disk"),
   /** All masters connect to one engine. */
   @JsonProperty("ALL")
-  ALL("each master keeps its own --work_dir"),
+  ALL("each master keeps its own work directory"),
   /** Each master holds a replica. */
   @JsonProperty("MEMBERS")
   MEMBERS(
-      "other masters cannot use these flags; to let one join, the leader needs"
-          + " --log_listen=HOST:PORT; run 'registrar member add ID@HOST:PORT', start the other with"
-          + " its own --work_dir, --log_replica_id=ID and --log_members naming both, and run"
+      "other masters cannot use these settings; to let one join, the leader needs"
+          + " the option log_listen=HOST:PORT; run 'registrar member add ID@HOST:PORT', start the other with"
+          + " its own work directory and the options log_replica_id=ID and log_members naming both, and run"
           + " 'registrar member promote ID'"),
   /** One process holds the files. */
   @JsonProperty("NONE")
@@ -59,7 +59,7 @@ public enum Sharing {
 
   /** What to do, for a master that has just been shown the target's flags. */
   public String adviceToAnyMaster() {
-    return "start this master with those flags"
+    return "start this master with those settings"
         + (isLocal() ? " only if its machine made the move; " : "; ")
         + advice;
   }

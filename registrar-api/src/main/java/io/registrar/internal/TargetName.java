@@ -16,7 +16,7 @@ public record TargetName(Optional<RegistryName> former, RegistryName name) {
       return Optional.of(
           "note: the registry will be named '"
               + name
-              + "', whatever its name was; masters with another --registry_name will not find its records");
+              + "', whatever its name was; masters with another registry name will not find its records");
     }
     return former
         .filter(old -> !old.equals(name))

@@ -185,7 +185,7 @@ final class LogMembers {
             () ->
                 "waiting for member "
                     + member.value()
-                    + ": it has not been heard; start it with the flags that adding it has printed");
+                    + ": it has not been heard; start it with the options that adding it has printed");
   }
 
   private Membership membership() throws StorageException {

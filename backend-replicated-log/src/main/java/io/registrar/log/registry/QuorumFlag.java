@@ -52,7 +52,7 @@ final class QuorumFlag {
                     + voters.stream().map(id -> String.valueOf(id.value())).collect(joining(", "))
                     + ", and "
                     + majority
-                    + " of them must agree. Omit the flag; use 'registrar member add' to grow"
+                    + " of them must agree. Omit the option; use 'registrar member add' to grow"
                     + " the log");
   }
 }

@@ -78,7 +78,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
               "a registry is moved or restored into a log of one member, but {log_members}"
                   + " names {}. Run this again with {log_listen}={} instead of {log_members}, and"
                   + " let that master lead. Then, for each other master in turn: run 'registrar"
-                  + " member add ID@HOST:PORT', start it with the flags that this prints, and run"
+                  + " member add ID@HOST:PORT', start it with the options that this prints, and run"
                   + " 'registrar member promote ID'. See \"Move to a log of three\" in the runbook",
               options.members().size(),
               MemberAddress.write(options.listen().orElseThrow())));

@@ -129,8 +129,9 @@ public final class WitnessFile {
         + file
         + "), but the configured storage is '"
         + backend
-        + "'; to reach them, or to learn where they have moved, use --registry="
-        + seen.backend();
+        + "'; to reach them, or to learn where they have moved, choose the storage '"
+        + seen.backend()
+        + "'";
   }
 
   /** The last recorded state, in any backend. */

@@ -89,8 +89,8 @@ public record LeaderRedirect(Leader leader, ListenFlags listen) {
     JsonResponses.error(
         ctx,
         TEMPORARY_REDIRECT,
-        "this master is the leader; to advertise an address, start it with"
-            + " --advertise_ip=ADDRESS");
+        "this master is the leader; to advertise an address, give its elector one"
+            + " (in the reference master, with --advertise_ip=ADDRESS)");
   }
 
   private static void send(Context ctx, String known, String target) {

@@ -69,7 +69,7 @@ public final class Destination implements StorageSource, StorageLocation.Source 
     Storage storage = location.provider().open(location.settings(), registrar.fetchTimeout());
     try {
       if (!storage.capabilities().contains(Capability.DURABLE)) {
-        throw new IncompatibleException("--registry=" + place().backend() + " is not durable");
+        throw new IncompatibleException("the storage '" + place().backend() + "' is not durable");
       }
       check.accept(storage);
       sharing = Sharing.of(storage);

@@ -36,7 +36,7 @@ class MoveTest {
     assertThatExceptionOfType(CannotStartException.class)
         .isThrownBy(() -> start(directory.resolve("old")))
         .withMessageContaining("--work_dir=" + next)
-        .withMessageContaining("start this master with those flags")
+        .withMessageContaining("start this master with those settings")
         .satisfies(refused -> assertThat(refused.code()).isEqualTo(ExitCode.MOVED));
     try (RunningMaster master = start(next)) {
       assertThat(master.awaitLeads().get("/agents/a1").status()).isEqualTo(200);

@@ -95,7 +95,7 @@ class StartTest {
         .isInstanceOf(CannotStartException.class)
         .hasMessageContaining("are in the registry storage 'faulty'")
         .hasMessageContaining("the configured storage is 'replicated_log'")
-        .hasMessageContaining("use --registry=faulty")
+        .hasMessageContaining("choose the storage 'faulty'")
         .hasMessageContaining(directory.resolve(Witness.FILE_NAME).toString());
     assertThat(directory).isDirectoryNotContaining("glob:**replicated_log*");
   }

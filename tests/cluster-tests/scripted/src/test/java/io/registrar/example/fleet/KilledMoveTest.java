@@ -258,7 +258,7 @@ class KilledMoveTest {
       assertThat(master.awaitExit()).as("%s", old).isEqualTo(8);
       assertThat(master.hasLed()).as("it has led").isFalse();
       assertThat(master.text())
-          .contains("MOVED (to --registry=", "start this master with those flags");
+          .contains("MOVED (to --registry=", "start this master with those settings");
     }
   }
 
