@@ -1,5 +1,7 @@
 package io.registrar;
 
+import java.util.Objects;
+
 /**
  * [For embedders] Thrown by an {@link Operation} that refuses: nothing of it takes effect, the rest
  * of its batch is unaffected, and its caller gets {@link Outcome.Refused} with its cause and
@@ -76,6 +78,6 @@ public final class Refusal extends Exception {
   /** The message, which is never null here. */
   @Override
   public String getMessage() {
-    return String.valueOf(super.getMessage());
+    return Objects.toString(super.getMessage(), "no reason was given");
   }
 }

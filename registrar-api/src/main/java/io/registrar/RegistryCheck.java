@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
 import io.registrar.internal.recovery.RegistryValidation;
@@ -56,7 +57,7 @@ public final class RegistryCheck {
         findings.add("the record " + record.key() + " contains the value for " + type.keyOf(value));
       }
     } catch (IllegalArgumentException e) {
-      findings.add("the record " + record.key() + " cannot be read: " + e.getMessage());
+      findings.add("the record " + record.key() + " cannot be read: " + Causes.message(e));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.edit.Draft;
 import io.registrar.record.RecordIndex;
 import io.registrar.record.RecordType;
@@ -64,7 +65,7 @@ public final class RegistryEdit {
     try {
       return draft.records().get(type, id);
     } catch (IllegalArgumentException e) {
-      throw new Refusal(Refusal.Cause.INVALID, String.valueOf(e.getMessage()));
+      throw new Refusal(Refusal.Cause.INVALID, Causes.message(e));
     }
   }
 

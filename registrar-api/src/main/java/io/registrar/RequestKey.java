@@ -2,6 +2,7 @@ package io.registrar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.Sha256;
 import io.registrar.internal.expiry.Receipt;
 import io.registrar.internal.fingerprint.RequestFingerprint;
@@ -172,7 +173,7 @@ public final class RequestKey {
         answer = results.codec().decode(stored);
       } catch (IllegalArgumentException e) {
         throw new Refusal(
-            Refusal.Cause.INVALID, "the request's result cannot be stored: " + e.getMessage());
+            Refusal.Cause.INVALID, "the request's result cannot be stored: " + Causes.message(e));
       }
       edit.put(
           receipts, new Receipt(id, fingerprint, new String(stored, UTF_8), edit.now(), seconds));

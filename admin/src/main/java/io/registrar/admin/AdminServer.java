@@ -5,6 +5,7 @@ import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.admin.internal.route.Extension;
+import io.registrar.internal.Causes;
 import io.registrar.internal.Library;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
@@ -93,7 +94,7 @@ public final class AdminServer implements AutoCloseable {
     } catch (IOException e) {
       port.close();
       String at = ListenFlags.inUrl(listen.ip()) + ":" + listen.port();
-      throw new IOException("the admin port cannot listen on " + at + ": " + e.getMessage(), e);
+      throw new IOException("the admin port cannot listen on " + at + ": " + Causes.message(e), e);
     } catch (RuntimeException | LinkageError e) {
       port.close();
       throw e;

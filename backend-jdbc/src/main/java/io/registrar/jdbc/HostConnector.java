@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.disk.SavedText;
+import io.registrar.internal.Causes;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;
@@ -55,7 +56,7 @@ final class HostConnector {
       try {
         connection.close();
       } catch (SQLException e) {
-        LOG.debug("closing a broken connection failed: {}", e.getMessage());
+        LOG.debug("closing a broken connection failed: {}", Causes.message(e));
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.internal.AbstractSnapshot;
+import io.registrar.internal.Causes;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.HeadRow;
@@ -140,7 +141,7 @@ final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, Jd
         held.call(Deadline.after(timeout), JdbcSnapshot::endTransaction);
       }
     } catch (SQLException e) {
-      LOG.debug("closing {} at {} failed: {}", this, address, e.getMessage());
+      LOG.debug("closing {} at {} failed: {}", this, address, Causes.message(e));
       held.abort();
     }
     onEnd.accept(this);

@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.pool.HikariPool;
+import io.registrar.internal.Causes;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.RegistryName;
@@ -105,7 +106,7 @@ final class ReadPool implements AutoCloseable {
     return source
         .failure()
         .<SQLException>map(
-            why -> new SQLTransientConnectionException(e.getMessage(), why.getSQLState(), why))
+            why -> new SQLTransientConnectionException(Causes.message(e), why.getSQLState(), why))
         .orElse(e);
   }
 

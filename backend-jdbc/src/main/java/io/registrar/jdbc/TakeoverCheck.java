@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.GrowingPause;
 import io.registrar.jdbc.internal.BoundedConnection;
@@ -56,7 +57,7 @@ final class TakeoverCheck {
       TimeUnit.NANOSECONDS.timedWait(this, wake.leftNanos());
     }
     if (failed != null && !closed) {
-      throw new UnavailableException(String.valueOf(failed.why().getMessage()), failed.why());
+      throw new UnavailableException(Causes.message(failed.why()), failed.why());
     }
     return passed;
   }

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Causes;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;
@@ -60,7 +61,7 @@ final class WriteConnection {
         SqlRecords.Commits statement = commit) {
       LOG.debug("closing a write connection");
     } catch (SQLException e) {
-      LOG.debug("closing a write connection failed: {}", e.getMessage());
+      LOG.debug("closing a write connection failed: {}", Causes.message(e));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.log;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -108,7 +109,7 @@ public final class ReplicatedLog implements AutoCloseable {
     String why =
         failure == null
             ? status.stopped().map(StopReason::name).orElse("")
-            : String.valueOf(failure.getMessage());
+            : Causes.message(failure);
     return new LogUnavailableException("this member has stopped: " + why, failure);
   }
 

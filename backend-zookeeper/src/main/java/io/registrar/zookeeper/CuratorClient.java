@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.Causes;
 import java.util.List;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -74,7 +75,7 @@ final class CuratorClient {
   /** ZooKeeper's own message names only the file. */
   private static String reason(ConfigException e) {
     Throwable why = e.getCause() == null ? e : e.getCause();
-    return String.valueOf(why.getMessage());
+    return Causes.message(why);
   }
 
   private record FixedAclProvider(List<ACL> list) implements ACLProvider {

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.UnavailableException;
@@ -183,7 +184,7 @@ final class EnsembleClient implements AutoCloseable {
       answer.completeExceptionally(NoAnswerException.of(e.code()));
     } catch (Exception e) {
       // Curator declares plain Exception; it means there is no connection.
-      answer.completeExceptionally(new NoAnswerException("no connection: " + e.getMessage(), e));
+      answer.completeExceptionally(new NoAnswerException("no connection: " + Causes.message(e), e));
     }
     return answer;
   }
@@ -239,7 +240,7 @@ final class EnsembleClient implements AutoCloseable {
       throw new NoAnswerException("no answer came in time", e);
     } catch (ExecutionException e) {
       Throwable why = e.getCause() == null ? e : e.getCause();
-      throw new NoAnswerException(String.valueOf(why.getMessage()), why);
+      throw new NoAnswerException(Causes.message(why), why);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.ExplainedLoss;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.UnavailableException;
@@ -60,7 +61,7 @@ final class LatchLeadership implements Leadership, ExplainedLoss {
     } catch (Exception e) {
       // Curator declares plain Exception.
       resign();
-      throw new UnavailableException("joining the election failed: " + e.getMessage(), e);
+      throw new UnavailableException("joining the election failed: " + Causes.message(e), e);
     }
   }
 

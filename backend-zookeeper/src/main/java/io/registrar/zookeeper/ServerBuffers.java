@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.Causes;
 import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.LimitExceededException;
@@ -53,7 +54,7 @@ final class ServerBuffers {
           throw tooLarge(requestBytes, server, batch);
         }
       } catch (IOException | NoAnswerException e) {
-        throw heldBack(requestBytes, server + " did not answer: " + e.getMessage(), e);
+        throw heldBack(requestBytes, server + " did not answer: " + Causes.message(e), e);
       }
     }
   }
@@ -62,7 +63,7 @@ final class ServerBuffers {
     try {
       return SingleServerClients.listedIn(connection.address());
     } catch (UnknownHostException e) {
-      throw heldBack(requestBytes, "a server name could not be resolved: " + e.getMessage(), e);
+      throw heldBack(requestBytes, "a server name could not be resolved: " + Causes.message(e), e);
     }
   }
 

@@ -6,6 +6,7 @@ import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Trial;
+import io.registrar.internal.Causes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class BenchmarkMain {
       System.err.println("benchmark: " + e.getMessage() + "; see --help");
       System.exit(2);
     } catch (IOException e) {
-      System.err.println("benchmark: " + e.getMessage());
+      System.err.println("benchmark: " + Causes.message(e));
       System.exit(1);
     }
   }

@@ -9,6 +9,7 @@ import io.registrar.benchmark.harness.SlowSync;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.scenario.Scenarios;
+import io.registrar.internal.Causes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +91,7 @@ final class ScenarioRunner {
           scenario + ", at a load of " + ProcFiles.load() + "; log: " + log(scenario));
       measure(scenario);
     } catch (IOException e) {
-      failures.put(scenario, String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+      failures.put(scenario, Causes.message(e).replaceAll("\\s+", " "));
     } finally {
       running.unlock();
     }

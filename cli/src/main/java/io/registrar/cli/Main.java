@@ -1,5 +1,6 @@
 package io.registrar.cli;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
 import io.registrar.spi.PathText;
@@ -71,7 +72,7 @@ public final class Main {
   }
 
   private static int failed(Exception e, CommandLine line, ParseResult parsed) {
-    line.getErr().println(line.getCommandSpec().qualifiedName() + ": " + e.getMessage());
+    line.getErr().println(line.getCommandSpec().qualifiedName() + ": " + Causes.message(e));
     if (e instanceof CannotRunException) {
       return ExitStatus.CANNOT_RUN.status();
     }

@@ -9,6 +9,7 @@ import io.registrar.RegistryReader;
 import io.registrar.Witness;
 import io.registrar.disk.FlagLine;
 import io.registrar.disk.internal.Directories;
+import io.registrar.internal.Causes;
 import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
 import io.registrar.internal.TargetName;
@@ -203,7 +204,7 @@ public final class RegistryLocation {
 
   private static CannotRunException cannotOpen(StorageProvider provider, Exception e) {
     return new CannotRunException(
-        "the storage --registry=" + provider.name() + " cannot be opened: " + e.getMessage(), e);
+        "the storage --registry=" + provider.name() + " cannot be opened: " + Causes.message(e), e);
   }
 
   /** Opens a storage without a work directory, and fails if it turns out to need one. */
@@ -301,7 +302,8 @@ public final class RegistryLocation {
       }
     } catch (IOException e) {
       throw new CannotRunException(
-          "the registry was written, but --work_dir cannot be written (" + e.getMessage() + ")", e);
+          "the registry was written, but --work_dir cannot be written (" + Causes.message(e) + ")",
+          e);
     }
   }
 

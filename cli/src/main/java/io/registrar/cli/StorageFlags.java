@@ -1,5 +1,6 @@
 package io.registrar.cli;
 
+import io.registrar.internal.Causes;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
@@ -80,9 +81,9 @@ public final class StorageFlags {
       StorageSettings.read(provider, RegistryName.DEFAULT, Path.of(""), options());
       return provider;
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+      throw new ParameterException(spec.commandLine(), Causes.message(e), e);
     } catch (IllegalStateException e) {
-      throw new CannotRunException(String.valueOf(e.getMessage()), e);
+      throw new CannotRunException(Causes.message(e), e);
     }
   }
 

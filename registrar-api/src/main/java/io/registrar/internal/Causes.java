@@ -23,6 +23,12 @@ public final class Causes {
     return of(failure).filter(type::isInstance).map(type::cast).reduce((outer, inner) -> inner);
   }
 
+  /** The failure's message, or its class and root cause if it has none. */
+  public static String message(Throwable failure) {
+    String message = failure.getMessage();
+    return message == null ? describe(failure) : message;
+  }
+
   /** The failure's message, followed by its root cause if the message does not have that. */
   public static String describe(Throwable failure) {
     String message = Objects.requireNonNullElse(failure.getMessage(), name(failure)).strip();

@@ -45,7 +45,7 @@ public final class PemReader {
     } catch (NoSuchFileException | AccessDeniedException e) {
       throw e;
     } catch (IOException e) { // such as "Is a directory", which names no file
-      throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
+      throw new IOException("cannot read " + file + ": " + Causes.message(e), e);
     }
   }
 
@@ -61,7 +61,7 @@ public final class PemReader {
       }
       return found.stream().map(X509Certificate.class::cast).toList();
     } catch (GeneralSecurityException e) {
-      throw new IOException(file + " holds no certificates in PEM: " + e.getMessage(), e);
+      throw new IOException(file + " holds no certificates in PEM: " + Causes.message(e), e);
     }
   }
 
@@ -75,7 +75,7 @@ public final class PemReader {
       }
       return store;
     } catch (GeneralSecurityException e) {
-      throw new IOException(file + " cannot be used: " + e.getMessage(), e);
+      throw new IOException(file + " cannot be used: " + Causes.message(e), e);
     }
   }
 

@@ -101,7 +101,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         LOG.info("reloaded {}", files);
       }
     } catch (IOException | RuntimeException e) {
-      String why = String.valueOf(e.getMessage());
+      String why = Causes.message(e);
       if (!why.equals(lastWarning)) {
         lastWarning = why; // once, not every second
         LOG.warn("cannot reload {}; keeping the previous content: {}", files, why);

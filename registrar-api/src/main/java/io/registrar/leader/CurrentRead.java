@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.internal.Causes;
 import io.registrar.record.Registry;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.StorageException;
@@ -50,6 +51,6 @@ final class CurrentRead {
 
   private static UnavailableException unavailable(String how, Exception last) {
     return new UnavailableException(
-        "the current records could not be read" + how + ": " + last.getMessage(), last);
+        "the current records could not be read" + how + ": " + Causes.message(last), last);
   }
 }

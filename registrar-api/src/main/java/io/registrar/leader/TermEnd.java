@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.RecoveryException;
 import io.registrar.Termination;
+import io.registrar.internal.Causes;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.TurnedAway;
 import io.registrar.internal.commit.LeadingRegistrar;
@@ -106,7 +107,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
         e instanceof UnavailableException || e instanceof InUseException || TurnedAway.explains(e);
     return new TermEnd(
         Reason.CANNOT_OPEN,
-        "the storage cannot be opened: " + e.getMessage(),
+        "the storage cannot be opened: " + Causes.message(e),
         retryable ? Remedy.TRY_AGAIN : Remedy.REPAIR,
         Optional.of(e));
   }
@@ -115,7 +116,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   static TermEnd notElected(Exception e) {
     return new TermEnd(
         Reason.CANNOT_LEAD,
-        "the election is refused: " + e.getMessage(),
+        "the election is refused: " + Causes.message(e),
         e instanceof ClosedException || TurnedAway.explains(e) ? Remedy.OPEN_AGAIN : Remedy.REPAIR,
         Optional.of(e));
   }

@@ -1,5 +1,6 @@
 package io.registrar.login;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.PemReader;
 import io.registrar.internal.TlsMaterial;
 import java.io.IOException;
@@ -67,7 +68,7 @@ public final class Pem {
       context.init(keys, trust.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IOException("TLS cannot be used: " + e.getMessage(), e);
+      throw new IOException("TLS cannot be used: " + Causes.message(e), e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.record;
 
+import io.registrar.internal.Causes;
 import io.registrar.spi.RecordKey;
 import java.util.Collection;
 import java.util.List;
@@ -46,7 +47,8 @@ final class DecodingError extends Error {
     if (!(error instanceof OutOfMemoryError)) {
       return new DecodingError(List.of(key), error);
     }
-    Error named = new OutOfMemoryError(error.getMessage() + ", while decoding the record " + key);
+    Error named =
+        new OutOfMemoryError(Causes.message(error) + ", while decoding the record " + key);
     named.initCause(error);
     return named;
   }

@@ -1,6 +1,7 @@
 package io.registrar.record;
 
 import io.registrar.Operation;
+import io.registrar.internal.Causes;
 import io.registrar.spi.RecordKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -289,7 +290,8 @@ public final class RecordType<V> {
         claimed = keyOf(decoded);
       } catch (RuntimeException e) {
         throw new IllegalArgumentException(
-            "its codec cannot read what it has written: " + e.getMessage() + "; fix the codec", e);
+            "its codec cannot read what it has written: " + Causes.message(e) + "; fix the codec",
+            e);
       }
     }
     if (!claimed.equals(key)) {

@@ -1,5 +1,6 @@
 package io.registrar.record;
 
+import io.registrar.internal.Causes;
 import io.registrar.record.internal.tree.DifferingKeys;
 import io.registrar.record.internal.tree.EntryTree;
 import io.registrar.spi.RecordKey;
@@ -100,7 +101,9 @@ public final class Records {
           "the record "
               + entry.key()
               + " cannot be read: "
-              + (error != null ? error : e instanceof IllegalArgumentException ? e.getMessage() : e)
+              + (error != null
+                  ? error
+                  : e instanceof IllegalArgumentException ? Causes.message(e) : e)
               + "; it begins with "
               + entry.beginning(),
           e);

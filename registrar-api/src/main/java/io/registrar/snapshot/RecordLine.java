@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.registrar.internal.Causes;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.io.ByteArrayOutputStream;
@@ -65,7 +66,7 @@ final class RecordLine {
       int end = Math.toIntExact(parser.currentLocation().getByteOffset()) - 1;
       return new StoredRecord(new RecordKey(kind, id), value(line, end));
     } catch (IOException e) {
-      throw new IllegalArgumentException("it is not JSON: " + e.getMessage(), e);
+      throw new IllegalArgumentException("it is not JSON: " + Causes.message(e), e);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.registrar.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.registrar.internal.Causes;
 import io.registrar.internal.Sha256;
 import io.registrar.record.Digest;
 import io.registrar.record.JsonCodec;
@@ -183,7 +184,7 @@ public final class SnapshotReader implements Snapshot {
       throw truncated(e);
     } catch (ZipException | StreamCorruptedException e) {
       throw new DamagedException(
-          name + " is damaged after " + records + " records: " + e.getMessage(), e);
+          name + " is damaged after " + records + " records: " + Causes.message(e), e);
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -199,7 +200,7 @@ public final class SnapshotReader implements Snapshot {
   }
 
   private UnavailableException unreadable(IOException e) {
-    return new UnavailableException(name + " cannot be read: " + e.getMessage(), e);
+    return new UnavailableException(name + " cannot be read: " + Causes.message(e), e);
   }
 
   @Override

@@ -20,6 +20,7 @@ public abstract sealed class StorageException extends Exception
   private static final long serialVersionUID = 1L;
 
   StorageException(String message, @Nullable Throwable cause) {
-    super(message, cause);
+    // A backend may pass on the message of its engine's exception, which need not have one.
+    super(message == null && cause != null ? cause.toString() : message, cause);
   }
 }

@@ -128,7 +128,9 @@ public final class StorageOption<T> {
           spelling.of(name) + ": a whole number is needed; got '" + text + "'", e);
     } catch (IllegalArgumentException e) {
       String why =
-          e instanceof UseOtherOptionException other ? other.message(spelling) : e.getMessage();
+          e instanceof UseOtherOptionException other
+              ? other.message(spelling)
+              : Objects.toString(e.getMessage(), e.toString());
       throw new IllegalArgumentException(spelling.of(name) + ": " + why, e);
     }
   }

@@ -25,4 +25,11 @@ class CausesTest {
     first.initCause(new Exception("second", first));
     assertThat(Causes.of(first)).hasSize(20);
   }
+
+  @Test
+  void aMissingMessageGivesWayToTheClassAndTheRootCause() {
+    assertThat(Causes.message(new IOException("full", new EOFException()))).isEqualTo("full");
+    assertThat(Causes.message(new IOException(null, new EOFException("cut"))))
+        .isEqualTo("IOException [EOFException: cut]");
+  }
 }

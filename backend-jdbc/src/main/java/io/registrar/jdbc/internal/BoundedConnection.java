@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal;
 
+import io.registrar.internal.Causes;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -75,7 +76,7 @@ public final class BoundedConnection implements AutoCloseable {
       lastResponseNanos = System.nanoTime();
       return alive;
     } catch (SQLException e) {
-      LOG.debug("the connection check failed: {}", e.getMessage());
+      LOG.debug("the connection check failed: {}", Causes.message(e));
       return false;
     }
   }
@@ -180,7 +181,7 @@ public final class BoundedConnection implements AutoCloseable {
       connection.close();
     } catch (SQLException e) {
       // The caller already has the failure that broke the connection; do not mask it.
-      LOG.debug("closing a broken connection failed: {}", e.getMessage());
+      LOG.debug("closing a broken connection failed: {}", Causes.message(e));
     }
   }
 

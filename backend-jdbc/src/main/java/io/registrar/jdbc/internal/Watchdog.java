@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
@@ -74,7 +75,7 @@ public final class Watchdog implements AutoCloseable {
     try {
       connection.abort(Runnable::run);
     } catch (SQLException e) {
-      LOG.warn("a connection could not be aborted: {}", e.getMessage());
+      LOG.warn("a connection could not be aborted: {}", Causes.message(e));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.MemberAddress;
@@ -136,7 +137,7 @@ final class FirstLead {
           ? Optional.empty()
           : Optional.of("holds another log");
     } catch (IOException | UnavailableException e) {
-      return Optional.of("does not answer (" + e.getMessage() + ")");
+      return Optional.of("does not answer (" + Causes.message(e) + ")");
     }
   }
 

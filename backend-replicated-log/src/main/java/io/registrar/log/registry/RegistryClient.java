@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.Logs;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.internal.port.LogClient;
@@ -165,7 +166,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
   }
 
   static UnavailableException unavailable(IOException e) {
-    return new UnavailableException(String.valueOf(e.getMessage()), e);
+    return new UnavailableException(Causes.message(e), e);
   }
 
   /** Aborts all open responses. Idempotent. */

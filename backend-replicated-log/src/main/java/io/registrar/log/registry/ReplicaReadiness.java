@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.MemberId;
@@ -116,7 +117,7 @@ final class ReplicaReadiness {
     if (status.failure() != null) {
       return who
           + " has failed ("
-          + status.failure().getMessage()
+          + Causes.message(status.failure())
           + "); close the storage and open it again";
     }
     if (status.stopped().isPresent()) {

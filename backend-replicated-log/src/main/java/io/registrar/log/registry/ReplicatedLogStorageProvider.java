@@ -2,6 +2,7 @@ package io.registrar.log.registry;
 
 import static io.registrar.spi.internal.OptionNames.spell;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.Logs;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import io.registrar.log.internal.port.LogMember;
@@ -147,7 +148,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
       throw new IncompatibleException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw new UnavailableException(
-          "the log in " + options.directory() + " cannot be opened: " + e.getMessage(), e);
+          "the log in " + options.directory() + " cannot be opened: " + Causes.message(e), e);
     }
   }
 

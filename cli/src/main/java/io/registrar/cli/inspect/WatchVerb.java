@@ -2,6 +2,7 @@ package io.registrar.cli.inspect;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.internal.Causes;
 import io.registrar.snapshot.Selection;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
@@ -99,7 +100,10 @@ public final class WatchVerb extends InspectVerb {
       }
     } catch (IOException e) {
       if (!timeUp.isDone()) {
-        spec().commandLine().getErr().println("registrar watch: reconnecting: " + e.getMessage());
+        spec()
+            .commandLine()
+            .getErr()
+            .println("registrar watch: reconnecting: " + Causes.message(e));
       }
     }
     millisLeft -= since == null ? 0 : (System.nanoTime() - since) / 1_000_000;

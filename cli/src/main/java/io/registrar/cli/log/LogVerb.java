@@ -3,6 +3,7 @@ package io.registrar.cli.log;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.VerbGroup;
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.Logs;
 import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;
@@ -61,7 +62,7 @@ public final class LogVerb extends VerbGroup {
                 out().println("DAMAGED " + place);
               });
     } catch (IOException e) {
-      throw new CannotRunException(String.valueOf(e.getMessage()), e);
+      throw new CannotRunException(Causes.message(e), e);
     }
     return damaged.get() == 0 ? ExitStatus.OK.status() : ExitStatus.NOT_KEPT.status();
   }
@@ -92,7 +93,7 @@ public final class LogVerb extends VerbGroup {
     try {
       return Logs.offline(directory).summary();
     } catch (IOException e) {
-      throw new CannotRunException(String.valueOf(e.getMessage()), e);
+      throw new CannotRunException(Causes.message(e), e);
     }
   }
 

@@ -3,6 +3,7 @@ package io.registrar.cli.log;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.Logs;
 import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;
@@ -77,7 +78,7 @@ public final class RecoverVerb implements Callable<Integer> {
       }
       return ExitStatus.OK.status();
     } catch (IOException e) {
-      throw new CannotRunException(String.valueOf(e.getMessage()), e);
+      throw new CannotRunException(Causes.message(e), e);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.registrar.cli.member;
 
 import io.registrar.cli.CannotRunException;
+import io.registrar.internal.Causes;
 import io.registrar.internal.MasterUrls;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
@@ -100,7 +101,7 @@ public final class ConnectionFlags {
               System.getenv());
       return new MasterClient(given, access, checkCommand, timeLimit);
     } catch (IOException e) {
-      throw new CannotRunException("no request was sent: " + e.getMessage(), e);
+      throw new CannotRunException("no request was sent: " + Causes.message(e), e);
     }
   }
 }

@@ -8,6 +8,7 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistrySource;
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.internal.Causes;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.snapshot.SnapshotHeader;
@@ -88,7 +89,7 @@ final class SaveVerb implements Callable<Integer> {
       throw new CannotRunException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw new CannotRunException(
-          file + " cannot be written (" + e.getMessage() + "); nothing was saved", e);
+          file + " cannot be written (" + Causes.message(e) + "); nothing was saved", e);
     }
   }
 

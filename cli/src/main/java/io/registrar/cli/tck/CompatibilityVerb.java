@@ -4,6 +4,7 @@ import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.HelpFlag;
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.internal.Causes;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.tck.report.TckReport;
@@ -56,7 +57,7 @@ public final class CompatibilityVerb implements Callable<Integer> {
             "no report can be read in "
                 + directory
                 + " ("
-                + e.getMessage()
+                + Causes.message(e)
                 + "); run the kit first",
             e);
       }

@@ -2,6 +2,7 @@ package io.registrar.cli.tck;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.registrar.internal.Causes;
 import java.io.PrintWriter;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.platform.engine.FilterResult;
@@ -76,7 +77,7 @@ final class KitRun implements TestExecutionListener {
 
   private static String why(TestExecutionResult result) {
     Throwable why = result.getThrowable().orElse(null);
-    return why == null ? "no reason given" : String.valueOf(why.getMessage());
+    return why == null ? "no reason given" : Causes.message(why);
   }
 
   private static String name(TestIdentifier test) {

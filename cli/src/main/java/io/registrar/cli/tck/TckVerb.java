@@ -5,6 +5,7 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.HelpFlag;
 import io.registrar.cli.StorageFlags;
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.internal.Causes;
 import io.registrar.spi.PathText;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -190,7 +191,7 @@ public final class TckVerb implements Callable<Integer> {
       return EngineAddress.in(storage.options(), text);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(
-          spec.commandLine(), "--proxy_to=" + text + " " + e.getMessage(), e);
+          spec.commandLine(), "--proxy_to=" + text + " " + Causes.message(e), e);
     }
   }
 
@@ -246,7 +247,7 @@ public final class TckVerb implements Callable<Integer> {
         io.registrar.tck.fault.FileDamage.deleteTree(directory);
       }
     } catch (StorageException | IllegalArgumentException e) {
-      throw new CannotRunException("the storage cannot be opened: " + e.getMessage(), e);
+      throw new CannotRunException("the storage cannot be opened: " + Causes.message(e), e);
     } catch (IOException e) {
       throw new CannotRunException("cannot create a temporary directory: " + e, e);
     }
@@ -270,7 +271,7 @@ public final class TckVerb implements Callable<Integer> {
       return TckReport.read(directory.resolve("report.json"));
     } catch (IOException e) {
       throw new CannotRunException(
-          "the report in " + directory + " cannot be read back (" + e.getMessage() + ")", e);
+          "the report in " + directory + " cannot be read back (" + Causes.message(e) + ")", e);
     }
   }
 

@@ -6,6 +6,7 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,7 +50,11 @@ final class SparkElection implements LeaderElectionAgent, LeaderListener {
         LOG.info("the admin port is at {}", AdminServer.start(started, settings.admin()).address());
       }
     } catch (IOException | RuntimeException e) {
-      finish(() -> exit.accept("check spark.registrar.admin.*: " + e.getMessage()));
+      finish(
+          () ->
+              exit.accept(
+                  "check spark.registrar.admin.*: "
+                      + Objects.toString(e.getMessage(), e.toString())));
     }
   }
 

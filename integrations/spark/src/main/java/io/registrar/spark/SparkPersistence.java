@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import org.apache.spark.deploy.master.PersistenceEngine;
 import org.apache.spark.serializer.Serializer;
 import org.slf4j.Logger;
@@ -77,11 +78,12 @@ final class SparkPersistence extends PersistenceEngine implements ReadingOnScala
       // The elector ends the term by itself, and knows whether damage was the cause.
       throw new IllegalStateException(what + " failed: " + e.getMessage(), e);
     } catch (RegistrarException | InterruptedException | RuntimeException e) {
-      election.stepDown(what + " failed: " + e.getMessage());
+      String why = what + " failed: " + Objects.toString(e.getMessage(), e.toString());
+      election.stepDown(why);
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt();
       }
-      throw new IllegalStateException(what + " failed: " + e.getMessage(), e);
+      throw new IllegalStateException(why, e);
     }
     // No step down: one oversized application would end each master in turn.
     if (outcome instanceof Outcome.Refused<String> refused) {

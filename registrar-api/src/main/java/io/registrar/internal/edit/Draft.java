@@ -3,6 +3,7 @@ package io.registrar.internal.edit;
 import io.registrar.Ages;
 import io.registrar.Principal;
 import io.registrar.Refusal;
+import io.registrar.internal.Causes;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
@@ -112,7 +113,7 @@ public final class Draft {
       }
     } catch (IllegalArgumentException e) {
       throw new Refusal(
-          Refusal.Cause.INVALID, "the " + type + " cannot be stored: " + e.getMessage());
+          Refusal.Cause.INVALID, "the " + type + " cannot be stored: " + Causes.message(e));
     }
   }
 
@@ -127,7 +128,7 @@ public final class Draft {
         dropSpareCopy(key);
       }
     } catch (IllegalArgumentException e) {
-      throw new Refusal(Refusal.Cause.INVALID, String.valueOf(e.getMessage()));
+      throw new Refusal(Refusal.Cause.INVALID, Causes.message(e));
     }
   }
 
@@ -170,7 +171,7 @@ public final class Draft {
       }
     } catch (IllegalArgumentException e) {
       throw new Refusal(
-          Refusal.Cause.INVALID, "the " + type + " cannot be taken back: " + e.getMessage());
+          Refusal.Cause.INVALID, "the " + type + " cannot be taken back: " + Causes.message(e));
     }
   }
 

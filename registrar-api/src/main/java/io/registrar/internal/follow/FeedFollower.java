@@ -1,5 +1,6 @@
 package io.registrar.internal.follow;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.GrowingPause;
 import io.registrar.internal.calls.Place;
@@ -184,11 +185,11 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
       if (e instanceof UnfitRegistryException refusal && refusal.hasMoved()) {
         thread.report(new StandingEvent.RegistryRefused(refusal, System.nanoTime()));
       }
-      if (!isRefusedAlready(String.valueOf(e.getMessage()))) {
-        thread.report(new StandingEvent.CopyRefused(String.valueOf(e.getMessage())));
-        warning.warn(NO_COPY, String.valueOf(e.getMessage()));
+      if (!isRefusedAlready(Causes.message(e))) {
+        thread.report(new StandingEvent.CopyRefused(Causes.message(e)));
+        warning.warn(NO_COPY, Causes.message(e));
       }
-      abandon(Stage.GIVEN_UP, String.valueOf(e.getMessage()), follower.merges());
+      abandon(Stage.GIVEN_UP, Causes.message(e), follower.merges());
     } catch (RuntimeException e) { // says nothing against the copy, so that is continued
       warning.warn(NO_COPY, e);
       enter(Stage.GIVEN_UP, e.toString());

@@ -1,5 +1,6 @@
 package io.registrar.internal.follow;
 
+import io.registrar.internal.Causes;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -93,7 +94,7 @@ final class SharedQuestion<T> {
       throw new UnavailableException("the storage has not answered in time", e);
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw new UnavailableException(String.valueOf(cause.getMessage()), cause);
+      throw new UnavailableException(Causes.message(cause), cause);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.internal.recovery;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.calls.HangGuard;
 import io.registrar.internal.calls.Place;
@@ -101,7 +102,7 @@ record FetchedRegistry(
     } catch (UnreadableRecordsException e) {
       throw Unreadable.refusal(e, version);
     } catch (IllegalArgumentException e) {
-      throw new UnfitRegistryException(DamageAdvice.backup(String.valueOf(e.getMessage())), e);
+      throw new UnfitRegistryException(DamageAdvice.backup(Causes.message(e)), e);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryState;
+import io.registrar.internal.Causes;
 import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
@@ -120,7 +121,7 @@ public final class RegistryValidation {
     } catch (IllegalArgumentException e) {
       throw new UnfitRegistryException(
           "the storage holds something, but not a registry of this program: its header cannot be read ("
-              + e.getMessage()
+              + Causes.message(e)
               + "); use another registry name or location. If the header was changed by hand, only a"
               + " snapshot from a master that still leads, or a backup, helps",
           e);

@@ -2,6 +2,7 @@ package io.registrar.internal.witness;
 
 import io.registrar.Witness;
 import io.registrar.disk.DurableNames;
+import io.registrar.internal.Causes;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.record.JsonCodec;
@@ -143,7 +144,7 @@ public final class WitnessFile {
           "the witness "
               + file
               + " cannot be read ("
-              + e.getMessage()
+              + Causes.message(e)
               + "); if the storage is known to be the right one, move that file aside and start again",
           e);
     }

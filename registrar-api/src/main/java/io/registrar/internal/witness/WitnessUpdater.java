@@ -2,6 +2,7 @@ package io.registrar.internal.witness;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
@@ -60,7 +61,7 @@ public final class WitnessUpdater {
             "the witness "
                 + witness.file()
                 + " cannot be written: "
-                + e.getMessage()
+                + Causes.message(e)
                 + "; make room on its disk, or correct its directory's rights",
             new UnwritableWitnessException(witness.file(), e));
       }

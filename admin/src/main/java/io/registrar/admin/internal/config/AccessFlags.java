@@ -6,6 +6,7 @@ import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.CredentialsFile;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.access.TlsFiles;
+import io.registrar.internal.Causes;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
 import java.io.IOException;
@@ -161,7 +162,7 @@ public final class AccessFlags {
   private static String reason(IOException e) {
     return e instanceof FileSystemException
         ? e.getMessage() + " cannot be read (" + e.getClass().getSimpleName() + ")"
-        : String.valueOf(e.getMessage());
+        : Causes.message(e);
   }
 
   static StorageOption<Boolean> flag(String name, String description) {

@@ -7,6 +7,7 @@ import io.javalin.util.JavalinException;
 import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.config.ListenFlags;
+import io.registrar.internal.Causes;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
@@ -93,7 +94,7 @@ public final class HttpServer implements AutoCloseable {
     } catch (JavalinBindException e) {
       throw new IOException("the port is in use, or not allowed", e);
     } catch (JavalinException e) {
-      throw new IOException(String.valueOf(e.getMessage()), e);
+      throw new IOException(Causes.message(e), e);
     }
     access.tls().ifPresent(tls -> tls.warnOfExpiry(Instant.now()));
     String scheme = access.plain() == AccessRules.Plain.REFUSED ? "https" : "http";

@@ -2,6 +2,7 @@ package io.registrar.admin.internal.http;
 
 import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.TlsFiles;
+import io.registrar.internal.Causes;
 import io.registrar.internal.ThrottledLog;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,7 +68,7 @@ final class TlsPort {
       log.warn(
           "handshake",
           "TLS handshake with a client failed: {}; this master presents {}{}",
-          String.valueOf(failure.getMessage()),
+          Causes.message(failure),
           files.describe(),
           valid ? "" : ", WHICH HAS EXPIRED");
     }

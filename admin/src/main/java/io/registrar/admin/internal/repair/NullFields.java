@@ -3,6 +3,7 @@ package io.registrar.admin.internal.repair;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.registrar.internal.Causes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class NullFields {
         }
       }
     } catch (IOException e) {
-      return "it is not valid JSON: " + e.getMessage();
+      return "it is not valid JSON: " + Causes.message(e);
     }
     if (fields.isEmpty()) {
       return "a field that it needs is missing";

@@ -2,6 +2,7 @@ package io.registrar.admin.internal.repair;
 
 import io.registrar.Refusal;
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.Causes;
 import io.registrar.internal.edit.SpareCopy;
 import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.JsonCodec;
@@ -43,7 +44,7 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
       String what =
           known.codec() instanceof JsonCodec && isForANull(e)
               ? withMessage(NullFields.explain(value), e)
-              : e.getMessage();
+              : Causes.message(e);
       return Optional.of(what + " (" + Unreadable.causeOf(e) + ")");
     }
   }
@@ -104,7 +105,7 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
       Records.EMPTY.with(known, known.codec().decode(value.clone()));
     } catch (RuntimeException e) {
       throw invalid(
-          "this master could not write the value of " + key + " again: " + e.getMessage());
+          "this master could not write the value of " + key + " again: " + Causes.message(e));
     }
   }
 

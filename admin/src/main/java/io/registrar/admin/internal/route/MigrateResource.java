@@ -17,6 +17,7 @@ import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Destination;
 import io.registrar.admin.internal.state.Leader;
+import io.registrar.internal.Causes;
 import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
 import io.registrar.internal.StorageLocation;
@@ -93,7 +94,7 @@ final class MigrateResource implements Resource {
         lines.failed(
             "the registry may have moved; run the move again to finish it: " + e.getMessage());
       } catch (StorageException | RegistrarException | IllegalArgumentException e) {
-        lines.failed("the registry was not moved: " + e.getMessage());
+        lines.failed("the registry was not moved: " + Causes.message(e));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         lines.failed("this master is stopping; retry the move once there is a new leader");
@@ -192,7 +193,7 @@ final class MigrateResource implements Resource {
       return new Destination(
           new StorageLocation(provider, settings), here.location(), options, here.options(), check);
     } catch (IllegalArgumentException | IllegalStateException e) {
-      throw RequestException.malformed(String.valueOf(e.getMessage()));
+      throw RequestException.malformed(Causes.message(e));
     }
   }
 }

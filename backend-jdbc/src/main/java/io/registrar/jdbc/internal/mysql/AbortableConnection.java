@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal.mysql;
 
+import io.registrar.internal.Causes;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -71,7 +72,7 @@ final class AbortableConnection implements InvocationHandler {
         connection.abort(Runnable::run);
       }
     } catch (IOException e) {
-      throw new SQLException(e.getMessage(), "08006", e);
+      throw new SQLException(Causes.message(e), "08006", e);
     }
   }
 

@@ -2,6 +2,7 @@ package io.registrar.jdbc.internal.mysql;
 
 import static io.registrar.jdbc.internal.mysql.MySqlRecords.literal;
 
+import io.registrar.internal.Causes;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.JournalRing;
 import io.registrar.jdbc.internal.SqlRecords;
@@ -108,7 +109,7 @@ record MySqlCommit(Connection connection, MySqlRecords records, int timeline)
     private static final long serialVersionUID = 1L;
 
     Undone(SQLException cause) {
-      super(cause.getMessage(), cause);
+      super(Causes.message(cause), cause);
     }
   }
 }

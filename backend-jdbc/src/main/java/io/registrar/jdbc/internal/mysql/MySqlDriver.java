@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal.mysql;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.SqlFailures;
@@ -89,7 +90,7 @@ record MySqlDriver(Driver driver, String scheme, Map<String, String> understood)
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException("the driver " + type + " cannot be loaded: " + e, e);
     } catch (SQLException e) {
-      throw new IllegalArgumentException("the driver refuses it: " + e.getMessage(), e);
+      throw new IllegalArgumentException("the driver refuses it: " + Causes.message(e), e);
     }
   }
 
@@ -156,7 +157,8 @@ record MySqlDriver(Driver driver, String scheme, Map<String, String> understood)
       }
       login.complete(connection);
     } catch (IOException e) {
-      login.completeExceptionally(new SQLException("cannot look up " + e.getMessage(), "08001", e));
+      login.completeExceptionally(
+          new SQLException("cannot look up " + Causes.message(e), "08001", e));
     } catch (SQLException e) {
       login.completeExceptionally(DriverPlugins.explain(driver, e));
     } catch (RuntimeException e) {

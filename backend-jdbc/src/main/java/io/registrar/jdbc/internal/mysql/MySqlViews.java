@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal.mysql;
 
+import io.registrar.internal.Causes;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.SqlScripts;
 import java.sql.SQLException;
@@ -45,7 +46,7 @@ record MySqlViews(Handle handle, DatabaseAddress address) {
               + " io/registrar/jdbc/mysql-views.sql from the jar of backend-jdbc in that database.",
           address,
           broken.isEmpty() ? "of an older version, whose dump MySQL cannot load" : "incomplete",
-          e.getMessage());
+          Causes.message(e));
     }
   }
 }

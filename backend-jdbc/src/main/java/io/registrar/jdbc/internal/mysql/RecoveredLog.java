@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal.mysql;
 
+import io.registrar.internal.Causes;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -86,7 +87,7 @@ final class RecoveredLog {
           "The server has not synced its log since it started, and this account may not write. If"
               + " the server had crashed, a power loss could undo the last commit that is read now."
               + " To rule that out, start a master first: {}",
-          e.getMessage());
+          Causes.message(e));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal.postgres;
 
+import io.registrar.internal.Causes;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;
@@ -105,7 +106,7 @@ final class Schema {
       if (e instanceof SQLException failure && !PostgresFailures.isWithheld(failure)) {
         throw failure;
       }
-      LOG.info("{} at {} could not be upgraded: {}", what, address, e.getMessage());
+      LOG.info("{} at {} could not be upgraded: {}", what, address, Causes.message(e));
     }
   }
 

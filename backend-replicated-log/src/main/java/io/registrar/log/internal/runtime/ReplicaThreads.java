@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.log.replica.ReplicaEndedException;
@@ -118,7 +119,7 @@ final class ReplicaThreads {
       ended = false;
       return job;
     } catch (IOException e) {
-      why = failed("the log's store has failed: " + e.getMessage(), e);
+      why = failed("the log's store has failed: " + Causes.message(e), e);
       return null;
     } catch (RuntimeException | Error e) {
       why = failed("an internal error has ended the replica: " + OutOfMemory.describe(e), e);
@@ -172,7 +173,7 @@ final class ReplicaThreads {
     try {
       driver.close();
     } catch (IOException e) {
-      LOG.warn("the log's store could not be closed: {}", e.getMessage(), e);
+      LOG.warn("the log's store could not be closed: {}", Causes.message(e), e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.storage;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Damage;
@@ -216,7 +217,7 @@ public final class SegmentedStore implements RecordStore {
         refusal =
             "has failed, and accepts no more writes until it is reopened: the disk's"
                 + " contents are unknown ("
-                + e.getMessage()
+                + Causes.message(e)
                 + ")";
         throw e;
       }

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
 import java.io.IOException;
@@ -53,7 +54,7 @@ final class ClientHandshake {
       request = ClientRequestCodec.read(first.content().toArray());
     } catch (IOException e) {
       throw new ConnectionRejectedException(
-          RejectReason.MALFORMED, "a client's request: " + e.getMessage());
+          RejectReason.MALFORMED, "a client's request: " + Causes.message(e));
     }
     ServedRequest answer = new ServedRequest(connection, () -> limiter.dismiss(accepted));
     try {

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.ThrottledLog;
 import java.io.IOException;
@@ -57,7 +58,7 @@ final class PeerServer {
               + " cannot listen at "
               + options.listen()
               + ": "
-              + e.getMessage()
+              + Causes.message(e)
               + remedy(options),
           e);
     }

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 import java.time.Duration;
@@ -124,7 +125,7 @@ final class PeerStream {
     try {
       connection.write(packet);
     } catch (IOException e) {
-      end("it cannot be written to: " + e.getMessage());
+      end("it cannot be written to: " + Causes.message(e));
     }
   }
 

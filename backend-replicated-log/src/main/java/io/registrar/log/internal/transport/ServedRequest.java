@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.internal.port.RequestRefusedException;
@@ -46,7 +47,7 @@ final class ServedRequest implements ClientHandler.Answer {
     } catch (RequestRefusedException e) {
       end = Packet.text(Packet.Kind.DENIED, String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      end = Packet.text(Packet.Kind.FAILED, String.valueOf(e.getMessage()));
+      end = Packet.text(Packet.Kind.FAILED, Causes.message(e));
     } catch (InterruptedException e) {
       // The flag is not restored: the pool would clear it, and no caller checks it.
       end = Packet.text(Packet.Kind.FAILED, "the member is shutting down");

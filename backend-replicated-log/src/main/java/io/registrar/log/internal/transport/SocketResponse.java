@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.internal.port.LogClient;
@@ -65,7 +66,7 @@ public final class SocketResponse implements LogClient.Response {
     } catch (IOException e) {
       end = lost(e);
     } catch (ConnectionRejectedException | RejectedExecutionException e) {
-      end = lost(new IOException(e.getMessage(), e));
+      end = lost(new IOException(Causes.message(e), e));
     }
     Connection.close(socket);
     events.add(end);

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.ThrottledLog;
 import io.registrar.internal.TlsMaterial;
 import io.registrar.internal.WatchedFiles;
@@ -190,7 +191,7 @@ final class TlsTransport implements Transport {
     if (failure instanceof TlsMismatchException mismatch) {
       mismatch.report(log, whom, spelling);
     }
-    String why = String.valueOf(failure.getMessage());
+    String why = Causes.message(failure);
     if (failure instanceof SSLException && why.contains(REFUSED_THERE)) {
       log.warn(
           "refused there",

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -41,7 +42,7 @@ final class CommandPort {
           send(request, 200, console.get().answer(new String(command, UTF_8)));
         }
       } catch (ExecutionException | InterruptedException e) {
-        send(request, 503, "perhaps not done: " + e.getMessage());
+        send(request, 503, "perhaps not done: " + Objects.toString(e.getMessage(), e.toString()));
       }
     }
   }

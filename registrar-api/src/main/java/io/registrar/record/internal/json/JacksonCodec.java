@@ -139,7 +139,7 @@ public final class JacksonCodec<V> {
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(roundTripCheck.explain(e, mapping), e);
     } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+      throw new IllegalArgumentException(message(e), e);
     }
     roundTripCheck.requireSame(value, back, mapping);
     return Objects.requireNonNull(back); // null would be a loss
@@ -164,15 +164,19 @@ public final class JacksonCodec<V> {
     }
   }
 
+  private static String message(Throwable failure) {
+    return Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getSimpleName());
+  }
+
   /** A sentence without the source text: where in the value, and what is wrong there. */
   static String explain(IOException failure) {
     if (!(failure instanceof JsonProcessingException e)) {
-      return String.valueOf(failure.getMessage());
+      return message(failure);
     }
     String what =
         e instanceof ValueInstantiationException && e.getCause() != null
-            ? String.valueOf(e.getCause().getMessage())
-            : String.valueOf(e.getOriginalMessage());
+            ? message(e.getCause())
+            : Objects.requireNonNullElse(e.getOriginalMessage(), e.getClass().getSimpleName());
     if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
       return mapping.getPath().stream().map(JacksonCodec::step).collect(Collectors.joining("."))
           + ": "

@@ -2,6 +2,7 @@ package io.registrar.example.fleet;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.registrar.internal.Causes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
@@ -73,7 +74,7 @@ final class FleetJournal implements AutoCloseable {
       journalReader = JournalReader.of(file);
       journalReader.replay(expectedStates);
     } catch (IOException e) {
-      throw new IOException(path + " cannot be resumed: " + e.getMessage(), e);
+      throw new IOException(path + " cannot be resumed: " + Causes.message(e), e);
     }
     if (journalReader.seed() != seed) {
       throw new IOException(

@@ -1,6 +1,7 @@
 package io.registrar.example.fleet;
 
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.internal.Causes;
 import io.registrar.internal.MasterUrls;
 import io.registrar.login.MasterAccess;
 import io.registrar.spi.DurationText;
@@ -182,7 +183,7 @@ public final class Main implements Callable<Integer> {
               + "; is it running?"
               + (e.getMessage() == null ? "" : " (" + e.getMessage() + ")"));
     } catch (IOException | TimeoutException e) {
-      return cannot(String.valueOf(e.getMessage()));
+      return cannot(Causes.message(e));
     }
   }
 

@@ -2,6 +2,7 @@ package io.registrar.example.master;
 
 import io.registrar.RecoveryException;
 import io.registrar.example.master.flag.RecordNames;
+import io.registrar.internal.Causes;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderEnd.Reason;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +30,10 @@ record ExitReason(ExitCode code, String explanation) {
 
   private static String explain(LeaderEnd end, @Nullable Throwable cause, String storage) {
     if (cause instanceof UnfitStorageException) {
-      return String.valueOf(cause.getMessage());
+      return Causes.message(cause);
     }
     if (end.reason() == Reason.CANNOT_OPEN && cause != null) {
-      return "the storage --registry=" + storage + " cannot be opened: " + cause.getMessage();
+      return "the storage --registry=" + storage + " cannot be opened: " + Causes.message(cause);
     }
     if (cause instanceof RecoveryException e && !e.unreadable().isEmpty()) {
       return end.explanation()

@@ -6,6 +6,7 @@ import io.registrar.admin.internal.config.LogLevel;
 import io.registrar.example.master.flag.FlagReader;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.flag.UsageException;
+import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.LibraryVersion;
 import io.registrar.record.Agent;
@@ -163,9 +164,9 @@ public final class Main {
 
   private static ExitCode fail(ExitCode code, Exception e) {
     if (code == ExitCode.USAGE) {
-      System.err.println(NAME + ": " + e.getMessage()); // usage errors bypass the log
+      System.err.println(NAME + ": " + Causes.message(e)); // usage errors bypass the log
     } else {
-      LoggerFactory.getLogger(NAME).error(e.getMessage());
+      LoggerFactory.getLogger(NAME).error(Causes.message(e));
     }
     END.complete(code);
     return code;

@@ -7,6 +7,7 @@ import io.registrar.admin.internal.route.Extension;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.http.ExposureWarning;
 import io.registrar.example.master.metric.AgentMeters;
+import io.registrar.internal.Causes;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
@@ -136,7 +137,7 @@ final class Master implements AutoCloseable {
     try {
       return builder.start();
     } catch (UncheckedIOException e) {
-      throw new CannotStartException("--crash_detection: " + e.getMessage(), e);
+      throw new CannotStartException("--crash_detection: " + Causes.message(e), e);
     }
   }
 
@@ -153,7 +154,7 @@ final class Master implements AutoCloseable {
               + " --port="
               + listen.port()
               + ": "
-              + e.getMessage()
+              + Causes.message(e)
               + "; give a free port (0 for any)",
           e);
     }

@@ -1,6 +1,7 @@
 package io.registrar.example.master.flag;
 
 import io.registrar.disk.FlagLine;
+import io.registrar.internal.Causes;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -41,7 +42,8 @@ final class FlagsFile {
     } catch (NoSuchFileException e) {
       throw new UsageException("the flags file " + file + " does not exist", e);
     } catch (IOException e) {
-      throw new UsageException("the flags file " + file + " cannot be read: " + e.getMessage(), e);
+      throw new UsageException(
+          "the flags file " + file + " cannot be read: " + Causes.message(e), e);
     }
   }
 }
