@@ -90,9 +90,7 @@ final class EnsembleClient implements AutoCloseable {
                   + deadline
                   + ensemble.probe.cause()
                   + ": check the address, and that they run and have a quorum"
-                  + ServersInPath.of(connection.address())
-                      .map(mistake -> "; " + mistake.explanation())
-                      .orElse(""));
+                  + connection.address().doubt().map(doubt -> "; " + doubt).orElse(""));
     }
     new SessionTimeout(connection.sessionTimeout(), ensemble.sessionTimeout())
         .difference(connection.spelling())

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.DoubtfulValue;
 import io.registrar.spi.internal.UseOtherOptionException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,8 @@ import java.util.regex.Pattern;
  * @param path the parent node of the registries, such as {@code /masters}, or {@code /}
  * @param credentials if the URL contains any
  */
-record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> credentials) {
+record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> credentials)
+    implements DoubtfulValue {
   private static final Pattern FORM = Pattern.compile("zk://(?:([^/]*)@)?([^@/]+)(/.*)?");
   private static final Pattern SERVER =
       Pattern.compile("(?:[A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+\\])(?::(\\d{1,5}))?");
@@ -52,6 +54,11 @@ record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> cre
         form.group(2),
         readPath(form.group(3)),
         Optional.ofNullable(form.group(1)).map(ZooKeeperUrl::user));
+  }
+
+  @Override
+  public Optional<String> doubt() {
+    return ServersInPath.of(this).map(ServersInPath::explanation);
   }
 
   @Override

@@ -16,6 +16,15 @@ public record StorageLocation(StorageProvider provider, StorageSettings settings
     return source instanceof Source known ? Optional.of(known.location()) : Optional.empty();
   }
 
+  /** What looks wrong in the settings, if anything does. */
+  public Optional<String> doubt() {
+    return provider.options().stream()
+        .flatMap(option -> settings.find(option).stream())
+        .filter(DoubtfulValue.class::isInstance)
+        .flatMap(value -> ((DoubtfulValue) value).doubt().stream())
+        .findFirst();
+  }
+
   /** A source of a storage that can tell operators where it is. */
   public interface Source {
     StorageLocation location();

@@ -1,7 +1,9 @@
 package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.StorageLocation;
 import io.registrar.internal.calls.Place;
+import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.Capability;
@@ -42,6 +44,11 @@ final class StorageOpenings {
     RegistrarOptions now = state.placement().options();
     OpenStorage opened;
     try (var call = state.calls.enter(Place.STORAGE, now.fetchTimeout())) {
+      if (isFirst()) { // there is no copy yet, so this only adds to the reason
+        StorageLocation.of(source)
+            .flatMap(StorageLocation::doubt)
+            .ifPresent(doubt -> state.standing.report(new StandingEvent.CopyRefused(doubt)));
+      }
       opened = stepDownSignal.interruptibly(() -> OpenStorage.open(source, now, remembered));
     }
     if (state.neverLeads() && opened.election().isEmpty()) {

@@ -38,7 +38,7 @@ public sealed interface StandingEvent {
   /** The header is not acceptable, the registry has moved, or a record cannot be read. */
   record RegistryRefused(UnfitRegistryException why, long at) implements StandingEvent {}
 
-  /** The storage answers, but its records are damaged. */
+  /** Why there is no copy: the records are damaged, or an unopened storage is set up oddly. */
   record CopyRefused(String why) implements StandingEvent {}
 
   record WitnessTried(Optional<String> failure) implements StandingEvent {}
