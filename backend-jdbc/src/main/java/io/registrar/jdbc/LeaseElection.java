@@ -28,9 +28,14 @@ import org.jdbi.v3.core.Handle;
  *   <li>The lease is one row ({@link LeaseTable}), with a term and an end by the server's clock. A
  *       bid is one conditional write, which raises the term and sets the end one period ahead. It
  *       succeeds only if the lease has expired, or still has the end that the bid names under rule
- *       5 or 6. So each term has one winner.
+ *       5 or 6. So each term has one winner. A bid that stalls may go by an earlier time, which
+ *       never makes a lease look expired too soon.
  *   <li>A renewal sets the end one period ahead, but only while the row has the holder's term and
- *       has not expired. So none succeeds after another's bid has.
+ *       has not expired. So none succeeds after another's bid has. A renewal may stall in the
+ *       server after it has read the clock, while the holder renews on another connection. So a
+ *       renewal moves the end back only if it read the clock after that end was written, which
+ *       means that the clock was set back. Every successful renewal changes the end, as rule 6
+ *       requires.
  *   <li>The holder ({@link LeaseLeadership}) believes for nine tenths of a period from when it sent
  *       its last successful bid or renewal, which is before the server timed it. So its belief ends
  *       before the row expires, whatever any thread waits for. An ended belief never resumes.

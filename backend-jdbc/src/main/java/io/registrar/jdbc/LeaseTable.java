@@ -73,12 +73,8 @@ final class LeaseTable {
 
   /** Extends the lease to one period from now; false if it was lost (rule 2). */
   boolean renew(Handle handle, long term) {
-    return handle
-            .createUpdate(dialect.sql(Sql.RENEW_LEASE))
-            .bind("name", name)
-            .bind("term", term)
-            .bind("millis", millis)
-            .execute()
+    return SqlScripts.lastCount(
+            query(handle, Sql.RENEW_LEASE).bind("term", term).bind("millis", millis))
         == 1;
   }
 

@@ -36,8 +36,8 @@ public enum Sql {
    */
   WIN_LEASE,
   /**
-   * Updates one row if {@code :term} has not expired: it then ends {@code :millis} from now (rule
-   * 2).
+   * Its last statement updates one row if {@code :term} has not expired: the term then ends {@code
+   * :millis} from now, but no sooner than a renewal that overtook this one has it end (rule 2).
    */
   RENEW_LEASE,
   /** Has {@code :term} expire (rule 4). */

@@ -52,6 +52,22 @@ public final class SqlScripts {
         });
   }
 
+  /** Runs statements that give no rows, and returns how many rows the last one has updated. */
+  public static int lastCount(Query query) {
+    return query.execute(
+        (executed, context) -> {
+          try (context) {
+            Statement statement = executed.get();
+            int count = 0;
+            while (statement.getUpdateCount() != -1) {
+              count = statement.getUpdateCount();
+              statement.getMoreResults();
+            }
+            return count;
+          }
+        });
+  }
+
   /** Returns when all have succeeded. Bypasses Jdbi, which would parse and cache them. */
   public static void execute(Connection connection, String statements) throws SQLException {
     try (Statement statement = connection.createStatement()) {

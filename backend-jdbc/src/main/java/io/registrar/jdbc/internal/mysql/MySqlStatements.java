@@ -25,7 +25,7 @@ final class MySqlStatements {
     return "sql_mode = if(" + condition + ", @@sql_mode, '" + otherwise + "')";
   }
 
-  /** A statement's clock stops while it waits for a lock, but never before the request was sent. */
+  /** A statement's clock stands at its own start, however long the statement waits or stalls. */
   static String of(Sql which) {
     return switch (which) {
       case READ_HEAD ->
@@ -80,9 +80,17 @@ final class MySqlStatements {
           where name = :name
             and (expires_at <= utc_timestamp(6) or cast(expires_at as binary) = :abandoned);
           select last_insert_id() from dual where row_count() = 1""";
+      // The update reads the clock before it has the row. If the end has changed since the select,
+      // another renewal may have read the clock later, so the end may only grow. Otherwise the end
+      // follows the clock, which may have been set back. The select takes no lock, because a failed
+      // update would leave that lock to a client that may be suspended.
       case RENEW_LEASE ->
           """
-          update registrar_lease set expires_at = utc_timestamp(6) + interval :millis * 1000 microsecond
+          select cast(expires_at as binary) from registrar_lease where name = :name into @lease_end;
+          update registrar_lease set expires_at = greatest(
+            utc_timestamp(6) + interval :millis * 1000 microsecond,
+            if(cast(expires_at as binary) = @lease_end,
+              utc_timestamp(6), expires_at + interval 1 microsecond))
           where name = :name and term = :term and expires_at > utc_timestamp(6) and\s"""
               + WRITABLE;
       case RELEASE_LEASE ->

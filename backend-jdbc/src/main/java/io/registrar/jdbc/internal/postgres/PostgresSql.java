@@ -60,6 +60,7 @@ final class PostgresSql {
       where held.expires_at <= clock_timestamp() or held.expires_at = :abandoned::timestamptz
       returning term
       """;
+      // If another write gets the row first, PostgreSQL reads the clock again for the new row.
       case RENEW_LEASE ->
           """
       update registrar_lease set expires_at = clock_timestamp() + :millis * interval '1 ms'
