@@ -1,6 +1,5 @@
 package io.registrar.leveldb;
 
-import io.registrar.internal.LocalFiles;
 import io.registrar.leveldb.GuardedDatabase.EngineException;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
@@ -40,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * @hidden
  */
-public final class LevelDbStorage implements Storage, LocalFiles {
+public final class LevelDbStorage implements Storage {
   private static final Logger LOG = LoggerFactory.getLogger(LevelDbStorage.class);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
   private static final Limits LIMITS = new Limits(4 << 20, 16 << 20, 100_000);

@@ -1,7 +1,6 @@
 package io.registrar.zookeeper;
 
 import io.registrar.internal.Causes;
-import io.registrar.internal.ExplainedLoss;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -17,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One candidacy. It ends permanently once it loses leadership. */
-final class LatchLeadership implements Leadership, ExplainedLoss {
+final class LatchLeadership implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(LatchLeadership.class);
 
   private final LeaderLatch latch;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.Progress;
 import io.registrar.RegistryMove;
-import io.registrar.internal.ExplainedLoss;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderElector;
 import io.registrar.spi.Candidate;
@@ -161,7 +160,7 @@ class SuccessorWaitTest {
       proxy.cut();
 
       assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
-      assertThat(((ExplainedLoss) first).whyLost()).isEmpty();
+      assertThat(first.whyLost()).isEmpty();
     }
   }
 

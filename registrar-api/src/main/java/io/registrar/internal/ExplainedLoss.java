@@ -2,8 +2,8 @@ package io.registrar.internal;
 
 import java.util.Optional;
 
-/** [Internal] A leadership that may know why its lease was lost. */
+/** Backends up to 1.6.0 implement this, and could not be loaded without it. Nothing asks for it. */
 public interface ExplainedLoss {
-  /** A sentence without a full stop; empty if no cause is known. Does not block or throw. */
+  /** See {@link io.registrar.spi.Leadership#whyLost}. */
   Optional<String> whyLost();
 }

@@ -3,11 +3,8 @@ package io.registrar.internal;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * A storage that keeps files open on this machine. Writes to a file that somebody has deleted still
- * succeed, and are gone at the next start, so only a look at the directory shows that.
- */
+/** Backends up to 1.6.0 implement this, and could not be loaded without it. Nothing asks for it. */
 public interface LocalFiles {
-  /** A file that the storage is using, and that is no longer in its directory. May block. */
+  /** See {@link io.registrar.spi.Storage#deletedFile}. */
   Optional<Path> deletedFile();
 }

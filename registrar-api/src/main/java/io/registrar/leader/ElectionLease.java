@@ -1,7 +1,6 @@
 package io.registrar.leader;
 
 import io.registrar.internal.Daemons;
-import io.registrar.internal.ExplainedLoss;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -27,10 +26,13 @@ final class ElectionLease {
   /** A campaign's last call to the storage may end a little after its timeout. */
   private static final Duration LATE_ANSWER = Duration.ofMillis(250);
 
+  private static final Duration EXPLAINS_WITHIN = Duration.ofMillis(100);
+
   private final Campaign campaign;
   private final Duration patience;
   private final PauseDetector pauseDetector;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
+  private final CompletableFuture<TermEnd> explained = new CompletableFuture<>();
   private final Runnable release = OutOfMemory.retrying(() -> held().resign());
   private volatile Runnable onRegained = () -> {};
 
@@ -81,14 +83,26 @@ final class ElectionLease {
     }
   }
 
-  /** The end of a term whose lease is {@link #lost}. */
-  TermEnd whyLost() {
+  /** Completes just after {@link #lost}, with the reason, even if the storage hangs over that. */
+  CompletableFuture<TermEnd> explained() {
+    return explained;
+  }
+
+  private void explain() {
     try {
-      return held() instanceof ExplainedLoss loss
-          ? loss.whyLost().map(TermEnd::leaseLost).orElse(TermEnd.LEASE_LOST)
-          : TermEnd.LEASE_LOST;
-    } catch (OutOfMemoryError e) { // the term must end all the same
-      return TermEnd.LEASE_LOST;
+      if (!isReleased()) {
+        explained.completeOnTimeout(
+            TermEnd.LEASE_LOST, EXPLAINS_WITHIN.toNanos(), TimeUnit.NANOSECONDS);
+        held()
+            .whyLost()
+            .filter(why -> !why.isBlank())
+            .map(TermEnd::leaseLost)
+            .ifPresent(explained::complete);
+      }
+      explained.complete(TermEnd.LEASE_LOST);
+    } catch (Throwable e) { // the term must end all the same, and before any logging
+      explained.complete(TermEnd.LEASE_LOST);
+      LOG.warn("the storage has failed to say why the lease was lost", e);
     }
   }
 
@@ -107,7 +121,11 @@ final class ElectionLease {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      lost.complete(null);
+      try {
+        lost.complete(null);
+      } finally { // even if the heap is full
+        explain();
+      }
     }
   }
 

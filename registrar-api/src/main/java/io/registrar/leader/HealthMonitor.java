@@ -1,8 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.internal.Daemons;
-import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.LocalFiles;
+import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCall;
@@ -18,24 +17,36 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Detects problems that the affected thread cannot report itself, such as a blocked call. */
 final class HealthMonitor implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+  private static final String THREAD = "leader-file-check";
 
-  private final ScheduledExecutorService disk = Daemons.scheduler("leader-file-check");
-  private final DeduplicatedWarning deletion = new DeduplicatedWarning(LOG);
+  private final ScheduledExecutorService timer = Daemons.scheduler(THREAD);
+
+  /** Makes the calls of the storage, which a hung disk may block. It drops those after a close. */
+  private final ExecutorService disk =
+      new ThreadPoolExecutor(
+          0,
+          Integer.MAX_VALUE,
+          1,
+          TimeUnit.MINUTES,
+          new SynchronousQueue<>(),
+          Daemons.named(THREAD),
+          new ThreadPoolExecutor.DiscardPolicy());
+
   private final CallWatcher watcher;
   private final LateRuns lateRuns;
   private final Duration storeTimeout;
 
-  /** The open storage's file that the last check found deleted; empty if it found none. */
-  private volatile Optional<Path> deleted = Optional.empty();
+  /** That of the open storage, as of the last second. */
+  private volatile Optional<DeletedFileCheck> files = Optional.empty();
 
   /** The embedder's reasons to be out of order that have not been closed yet. */
   private final Collection<StandingEvent> declared = new ConcurrentLinkedQueue<>();
@@ -47,24 +58,21 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   void start(ElectorState state) {
-    disk.scheduleWithFixedDelay(state.otherApplication::logIfNew, 1, 1, TimeUnit.SECONDS);
-    disk.scheduleWithFixedDelay(() -> checkFiles(state), 1, 1, TimeUnit.SECONDS);
+    timer.scheduleWithFixedDelay(state.otherApplication::logIfNew, 1, 1, TimeUnit.SECONDS);
+    timer.scheduleWithFixedDelay(
+        OutOfMemory.retrying(() -> checkFiles(state)), 1, 1, TimeUnit.SECONDS);
   }
 
-  /** Runs on a thread of its own, because a hung disk may block it. */
   private void checkFiles(ElectorState state) {
-    Optional<OpenStorage> open = state.storage();
-    Optional<Path> found =
-        open.isPresent() && open.get().storage() instanceof LocalFiles files
-            ? files.deletedFile()
-            : Optional.empty();
-    deleted = found.filter(file -> state.storage().equals(open));
-    deleted.ifPresentOrElse(
-        file ->
-            deletion.warn(
-                "this master is out of order",
-                Trouble.Kind.FILE_DELETED.of(file.toString()).words()),
-        deletion::reset);
+    if (files.filter(DeletedFileCheck::isCurrent).isEmpty()) {
+      Optional<OpenStorage> open = state.storage();
+      files =
+          open.map(
+              it ->
+                  new DeletedFileCheck(
+                      it.storage(), () -> state.storage().equals(open), state.calls));
+    }
+    files.ifPresent(check -> check.beginOn(disk));
   }
 
   /** Takes the master out of order for a reason of the embedder's, until the result is closed. */
@@ -96,7 +104,7 @@ final class HealthMonitor implements AutoCloseable {
     for (StandingEvent event : declared) {
       now = now.after(event);
     }
-    Optional<Path> file = deleted;
+    Optional<Path> file = files.flatMap(DeletedFileCheck::deleted);
     return file.isPresent() ? now.after(new StandingEvent.FileDeleted(file.get())) : now;
   }
 
@@ -111,6 +119,7 @@ final class HealthMonitor implements AutoCloseable {
 
   @Override
   public void close() {
+    timer.shutdown();
     disk.shutdown();
   }
 }

@@ -140,7 +140,8 @@ final class Term {
     lease.ifPresent(
         held -> {
           held.onRegained(this::confirm);
-          held.lost().thenRun(() -> end(held.whyLost()));
+          held.lost().thenRun(ending::stopServing);
+          held.explained().thenAccept(this::end);
         });
   }
 

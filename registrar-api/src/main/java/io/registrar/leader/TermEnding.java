@@ -95,12 +95,17 @@ final class TermEnding {
     registrar.markEnding();
   }
 
+  /** The part of step 2 that need not wait for the reason. */
+  void stopServing() {
+    markEnding();
+    reporter.accept(StandingEvent.Step.TERM_ENDING);
+  }
+
   /** Step 2. Returns whether this was the first reason. */
   boolean begin(TermEnd why) {
-    markEnding();
     boolean first;
     try {
-      reporter.accept(StandingEvent.Step.TERM_ENDING);
+      stopServing();
     } finally { // even if the heap is full
       first = over.complete(why);
     }

@@ -1,6 +1,5 @@
 package io.registrar.leader;
 
-import io.registrar.internal.ExplainedLoss;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.Place;
 import io.registrar.spi.Leadership;
@@ -10,8 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports a lease's calls if they block or throw. If resigning fails, the lease just expires. */
-record WatchedLeadership(Leadership inner, ForeignCalls calls)
-    implements Leadership, ExplainedLoss {
+record WatchedLeadership(Leadership inner, ForeignCalls calls) implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedLeadership.class);
   private static final Duration RESIGNS_WITHIN = Duration.ofSeconds(5);
 
@@ -31,6 +29,6 @@ record WatchedLeadership(Leadership inner, ForeignCalls calls)
 
   @Override
   public Optional<String> whyLost() {
-    return inner instanceof ExplainedLoss loss ? loss.whyLost() : Optional.empty();
+    return calls.make(Place.DIAGNOSIS, Duration.ZERO, inner::whyLost);
   }
 }

@@ -1,6 +1,7 @@
 package io.registrar.spi;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * [For backend authors] A lease that was won, renewed by the storage until it is resigned, lost, or
@@ -20,6 +21,21 @@ public interface Leadership extends AutoCloseable {
    * not throw. Blocks for at most 5 seconds; a lease not released by then is left to expire.
    */
   void resign();
+
+  /**
+   * Why the lease was lost, if the storage knows. The master asks once after the leadership has
+   * ended, and tells its operator "its lease was lost: " and this text. The text has no full stop
+   * and holds no secret.
+   *
+   * <p>Reads from memory, and neither blocks nor throws. The master has already stopped serving
+   * when it asks. Without an answer in 100 ms, it gives its listeners a general reason.
+   *
+   * @return empty by default
+   * @since 1.7.0
+   */
+  default Optional<String> whyLost() {
+    return Optional.empty();
+  }
 
   /** The same as {@link #resign()}. */
   @Override

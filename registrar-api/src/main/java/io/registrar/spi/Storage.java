@@ -1,5 +1,6 @@
 package io.registrar.spi;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -151,6 +152,23 @@ public interface Storage extends AutoCloseable {
    */
   default List<String> warnings() {
     return List.of();
+  }
+
+  /**
+   * A file that this storage uses, and that somebody has deleted. Writes to such a file still
+   * succeed, but are gone at the next start. While the result is present, the master is out of
+   * order and its log names the file. So never report a file that the engine has removed itself, or
+   * has not created yet.
+   *
+   * <p>A master asks about once a second, on any thread, and possibly during another call or after
+   * {@link #close()}. The method may block on the disk, but must not hold up commits meanwhile. It
+   * does not throw; if it does, the master warns and asks again.
+   *
+   * @return empty by default
+   * @since 1.7.0
+   */
+  default Optional<Path> deletedFile() {
+    return Optional.empty();
   }
 
   /**

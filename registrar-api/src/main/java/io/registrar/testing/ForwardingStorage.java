@@ -10,6 +10,7 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,14 +38,11 @@ import java.util.Set;
  *       move away from the log, a master closes its member at once, perhaps before the others have
  *       learned of the move. After a move to the log, other masters get the wrong advice on how to
  *       join.
- *   <li>The check for deleted files, of LevelDB and the replicated log. A master whose open files
- *       were deleted stays in order, although its writes are gone at the next start.
  * </ul>
  *
- * <p>To keep one of the first three, a subclass implements that interface and forwards its methods
- * to the delegate. It must do so only if the delegate implements it, so storages with different
- * interfaces need different subclasses. The check for deleted files is internal, and a wrapper
- * cannot keep it.
+ * <p>To keep one of these, a subclass implements that interface and forwards its methods to the
+ * delegate. It must do so only if the delegate implements it, so storages with different interfaces
+ * need different subclasses.
  *
  * <p>Sessions, snapshots, feeds and the election are returned as they are, and lose nothing unless
  * a subclass wraps them too. A wrapped session, snapshot or feed of the replicated log then copies
@@ -120,6 +118,11 @@ public abstract class ForwardingStorage implements Storage {
   @Override
   public List<String> warnings() {
     return delegate.warnings();
+  }
+
+  @Override
+  public Optional<Path> deletedFile() {
+    return delegate.deletedFile();
   }
 
   @Override

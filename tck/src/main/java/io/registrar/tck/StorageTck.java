@@ -54,6 +54,7 @@ public abstract class StorageTck
         DamageRules,
         FullDiskRules,
         CapabilityRules,
+        DiagnosisRules,
         OptionalRules,
         ElectionRules,
         DeposalRules,

@@ -225,6 +225,9 @@ final class KillMatrix {
     add("11", BrokenOptions.CountsItselfAsOlder.class, "olderMembers is never empty");
     add("11", BrokenOptions.CreatesWhatItLooksFor.class, "mayHoldRegistry creates a directory");
     add("11", BrokenOptions.LooksInTheWrongPlace.class, "mayHoldRegistry denies a registry");
+    add("11", BrokenDiagnoses.LooksOnlyForADirectory.class, "deletedFile misses deleted files");
+    add("11", BrokenDiagnoses.MissesAFileThatComesLater.class, "a new registry counts as deleted");
+    add("11", BrokenDiagnoses.ExplainsWithoutWords.class, "whyLost is blank");
     add("H", BrokenSessions.LetsTheFencedCommit.class, "the epoch is never checked");
     add("H", BrokenRecords.ReadsOneCommitBehind.class, "read is one commit behind");
     add("H", BrokenOutcomes.LandsAfterTheFence.class, "a commit in doubt passes the fence");

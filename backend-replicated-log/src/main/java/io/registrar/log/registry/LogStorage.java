@@ -1,7 +1,6 @@
 package io.registrar.log.registry;
 
 import io.registrar.internal.CallGate;
-import io.registrar.internal.LocalFiles;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.PendingCall;
@@ -39,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A registry in the replicated log, open at one member. */
-final class LogStorage implements Storage, MembershipAdmin, LocalFiles {
+final class LogStorage implements Storage, MembershipAdmin {
   /** A batch is one entry, which is at most 4 MiB. */
   static final Limits LIMITS = new Limits(1 << 20, 3 << 20, 40_000);
 

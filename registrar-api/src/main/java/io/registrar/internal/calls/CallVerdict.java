@@ -57,6 +57,7 @@ public enum CallVerdict {
           case STORAGE, WITNESS -> blocked && need == Need.AWAITED;
           case CALLBACK -> blocked && atLimit;
           case ELECTION, LEADER_LISTENER, LAST_COPY -> false; // they have limits of their own
+          case DIAGNOSIS -> false;
           default -> atLimit;
         };
     if (givenUp) {
@@ -71,6 +72,8 @@ public enum CallVerdict {
       ForeignCall call, boolean blocked, boolean needed, Stage stage, Limits limits) {
     Place place = call.place();
     if (place == Place.LAST_COPY || place == Place.WITNESS) { // the witness has its own trouble
+      return false;
+    } else if (place == Place.DIAGNOSIS) { // nothing waits for such a call
       return false;
     } else if (stage != Stage.TERM) { // each takeover calls the observers, and would block too
       return blocked && (place == Place.OBSERVER || (needed && !ONLY_IN_A_TERM.contains(place)));

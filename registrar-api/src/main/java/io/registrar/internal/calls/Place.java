@@ -14,6 +14,7 @@ public enum Place {
   WATCH_LISTENER("a watch's listener"),
   STORAGE("the storage"),
   ELECTION("the election"),
+  DIAGNOSIS("the storage's deletedFile or whyLost"),
   WITNESS("the witness's disk"),
   LAST_COPY("a move's last copy");
 

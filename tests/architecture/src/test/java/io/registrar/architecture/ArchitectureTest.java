@@ -57,6 +57,11 @@ class ArchitectureTest {
               "io.registrar.spi", "io.registrar.spi.internal", "java..", "org.jspecify..");
 
   @ArchTest
+  static void theCoreLooksForNoFurtherInternalInterface(JavaClasses classes) {
+    EqualBackends.check(classes);
+  }
+
+  @ArchTest
   static final ArchRule filesOnADiskKnowNothingOfRegistries =
       noClasses()
           .that()

@@ -19,10 +19,12 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.CopiedSnapshot;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -40,6 +42,7 @@ final class MvStoreStorage implements Storage {
   private static final Limits LIMITS = new Limits(1 << 20, 4 << 20, 10_000);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
+  private final Path file;
   private final Engine engine;
 
   private final ExecutorService thread =
@@ -48,6 +51,7 @@ final class MvStoreStorage implements Storage {
   private volatile boolean closed;
 
   MvStoreStorage(Path file) throws StorageException {
+    this.file = file;
     try {
       // MVStore takes a read that was interrupted for damage, so it is opened on that thread too.
       engine = run(() -> new Engine(file));
@@ -206,6 +210,12 @@ final class MvStoreStorage implements Storage {
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
     throw new NotSupportedException("mvstore has no change feed");
+  }
+
+  /** Does not use the storage's thread, so that it neither waits for a commit nor delays one. */
+  @Override
+  public Optional<Path> deletedFile() {
+    return Optional.of(file).filter(Files::notExists);
   }
 
   @Override
