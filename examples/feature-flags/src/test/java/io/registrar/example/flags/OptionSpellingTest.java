@@ -53,7 +53,7 @@ class OptionSpellingTest {
 
   @Test
   void whileTheLogWaitsForItsMembers() throws Exception {
-    var options = Map.of("log_listen", "127.0.0.1:0", "log_auto_initialize", "false");
+    var options = Map.of("log_members", "1@127.0.0.1:0,2@127.0.0.1:0");
     try (Storage log = open("replicated_log", options)) {
       assertThatThrownBy(() -> ((MembershipAdmin) log).addMember(2, "127.0.0.1:1", TIMEOUT))
           .hasMessageContaining("every member of <log_members> can be reached");
