@@ -20,6 +20,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -133,7 +135,47 @@ class FencingTokenTest {
   }
 
   @Test
-  void tokensGrowWithinACommitAndAcrossBatchesThatAreDecidedAhead() throws Exception {
+  void aBatchThatIsDecidedDuringACommitRepeatsNoneOfItsTokens() throws Exception {
+    ScriptedStorage scripted = new ScriptedStorage(Capability.DURABLE);
+    storage = scripted;
+    try (Registrar leader = lead()) {
+      ScriptedStorage.Gate first = scripted.thenWait();
+      ScriptedStorage.Gate large = scripted.thenWait();
+      List<CompletableFuture<Outcome<Long>>> all = new ArrayList<>();
+      try {
+        all.add(leader.apply(RegistryEdit::fencingToken));
+        await(first.reached);
+        // These queue up as one batch, which is large enough to be committed in the background.
+        for (int i = 0; i < 256; i++) {
+          all.add(leader.apply(RegistryEdit::fencingToken));
+        }
+        first.open.countDown();
+        await(large.reached);
+        CountDownLatch decided = new CountDownLatch(1);
+        all.add(
+            leader.apply(
+                edit -> {
+                  decided.countDown();
+                  return edit.fencingToken();
+                }));
+        await(decided);
+      } finally {
+        first.open.countDown();
+        large.open.countDown();
+      }
+      for (var one : all) {
+        saw(one.join().result());
+      }
+      take(leader, 1);
+    }
+  }
+
+  private static void await(CountDownLatch latch) throws InterruptedException {
+    assertThat(latch.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void tokensGrowWithinACommitAndAcrossBatches() throws Exception {
     try (Registrar leader = lead()) {
       List<CompletableFuture<Outcome<long[]>>> all = new ArrayList<>();
       for (int i = 0; i < 3_000; i++) {
