@@ -8,10 +8,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +31,9 @@ final class CommitTrail {
 
   private static final int KEPT = 40;
   private static final int LARGEST_BYTES = 64 << 10;
-  private static final int REGISTRIES = 16;
-  private static final Map<StorageTarget, CommitTrail> LATEST = new LinkedHashMap<>();
+
+  /** A trail lasts while a test holds its target, however many other tests run meanwhile. */
+  private static final Map<StorageTarget, CommitTrail> TRAILS = new WeakHashMap<>();
 
   private final Deque<Told> commits = new ArrayDeque<>();
   private @Nullable String behind;
@@ -64,14 +65,8 @@ final class CommitTrail {
 
   /** The trail shared by all instances of a registry in this process. */
   static CommitTrail of(StorageTarget target) {
-    synchronized (LATEST) {
-      CommitTrail known = LATEST.remove(target);
-      CommitTrail trail = known == null ? new CommitTrail() : known;
-      LATEST.put(target, trail);
-      if (LATEST.size() > REGISTRIES) {
-        LATEST.remove(LATEST.keySet().iterator().next());
-      }
-      return trail;
+    synchronized (TRAILS) {
+      return TRAILS.computeIfAbsent(target, first -> new CommitTrail());
     }
   }
 

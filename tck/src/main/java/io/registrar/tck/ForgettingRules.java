@@ -73,7 +73,7 @@ interface ForgettingRules extends RuleGroup {
   private void goesOnOrGivesUp(FeedKind kind) throws Exception {
     Faults.Forgetting forgetting = offeredForgetting();
     Storage own = kind.required(underTest());
-    StorageSession session = RegistryUnderTest.lead(underTest().beside(new SteadyStorage(own)));
+    StorageSession session = RegistryUnderTest.lead(underTest().beside(underTest().steady(own)));
     FeedReplay replay = new FeedReplay();
     try (MergedFollower begun = MergedFollower.of(kind, own, 0)) {
       replay.commit(session, Samples.put("first", "seen"));

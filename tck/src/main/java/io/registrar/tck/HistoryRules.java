@@ -53,7 +53,10 @@ interface HistoryRules extends RuleGroup {
     while (targets.size() < HISTORIES) {
       targets.add(underTest().targetIn(underTest().directory("history" + targets.size())));
     }
-    int checked = new Histories(targets, SteadyStorage::new, SEED).run(CALLS, LEAST_CALLS, LONGEST);
+    // The clients of a history commit past any trail, so the registry's trail must stay empty.
+    int checked =
+        new Histories(targets, own -> new SteadyStorage(own, new CommitTrail()), SEED)
+            .run(CALLS, LEAST_CALLS, LONGEST);
     underTest().found("history calls checked", String.format(Locale.ROOT, "%,d", checked));
     requireAllChecked(checked, CALLS);
   }

@@ -27,7 +27,7 @@ interface IsolationRules extends RuleGroup {
     List<StorageSession> sessions = new ArrayList<>();
     for (Storage own : storages) {
       replays.add(new FeedReplay());
-      sessions.add(RegistryUnderTest.lead(new SteadyStorage(own)));
+      sessions.add(RegistryUnderTest.lead(underTest().steady(own)));
     }
     // Commit round-robin, so that the registries have equal versions but different contents.
     for (int n = 0; n < 3 * storages.size(); n++) {
@@ -84,8 +84,8 @@ interface IsolationRules extends RuleGroup {
     }
   }
 
-  private static void mustShowItsOwn(Storage own, FeedReplay replay, long epoch) throws Exception {
-    RegistryUnderTest.read(new SteadyStorage(own))
+  private void mustShowItsOwn(Storage own, FeedReplay replay, long epoch) throws Exception {
+    RegistryUnderTest.read(underTest().steady(own))
         .mustBe(replay.latest(), "a registry beside others");
     if (own instanceof HeadLookup lookup) {
       Duration timeout = RegistryUnderTest.timeout();

@@ -5,7 +5,6 @@ import io.registrar.spi.Header;
 import io.registrar.spi.Limits;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
-import io.registrar.tck.history.PatientOpen;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -53,15 +52,14 @@ interface LargeStepRules extends RuleGroup {
       FeedKind kind, FullBatch shape, String name, Function<Storage, Limits> limits)
       throws Exception {
     Path directory = underTest().directory(shape.name() + "-" + name);
-    try (Storage own = PatientOpen.of(underTest().targetIn(directory))) {
+    try (Storage own = underTest().openUnwrapped(underTest().targetIn(directory))) {
       return follows(kind, own, shape.within(limits.apply(own)), "a feed of " + shape);
     }
   }
 
   /** False if the feed has answered {@code StartFromSnapshot} instead of the large step. */
-  private static boolean follows(FeedKind kind, Storage own, Batch full, String who)
-      throws Exception {
-    StorageSession session = RegistryUnderTest.lead(new SteadyStorage(own));
+  private boolean follows(FeedKind kind, Storage own, Batch full, String who) throws Exception {
+    StorageSession session = RegistryUnderTest.lead(underTest().steady(own));
     FeedReplay replay = new FeedReplay();
     replay.commit(session, full);
     long large = replay.version();

@@ -25,7 +25,7 @@ interface MergedChangeRules extends RuleGroup {
       lookAt = "values read later than the head; deletes, and records created again, in one step")
   default void rule_9_3_eachStepLeadsToADurableVersion() throws Exception {
     Storage own = merging();
-    Storage storage = underTest().beside(new SteadyStorage(own));
+    Storage storage = underTest().beside(underTest().steady(own));
     FeedReplay replay = new FeedReplay();
     try (MergedFollower live = new MergedFollower(own, 0);
         Workers workers = new Workers()) {
@@ -50,7 +50,7 @@ interface MergedChangeRules extends RuleGroup {
       lookAt = "a journal that has wrapped or lacks a commit; a version beyond the storage's")
   default void rule_9_4_whatIsNotKnownIsNeverSkipped() throws Exception {
     Storage own = merging();
-    Storage storage = underTest().beside(new SteadyStorage(own));
+    Storage storage = underTest().beside(underTest().steady(own));
     FeedReplay replay = new FeedReplay();
     Batch[] large = {Samples.puts(Limits.LEAST_BATCH_KEYS - 1, "large")};
     // The empty round has only the jump to its floor (2.3).
@@ -88,7 +88,7 @@ interface MergedChangeRules extends RuleGroup {
     Storage own = merging();
     ChangeRules.mustEndOnClose(own, (MergedChanges) own);
     own = merging();
-    StorageSession session = RegistryUnderTest.lead(underTest().beside(new SteadyStorage(own)));
+    StorageSession session = RegistryUnderTest.lead(underTest().beside(underTest().steady(own)));
     Duration brief = Duration.ofMillis(200);
     try (ChangeFeed feed = ((MergedChanges) own).mergedChanges(0);
         Workers workers = new Workers()) {

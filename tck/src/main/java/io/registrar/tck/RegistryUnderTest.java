@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -46,6 +48,7 @@ final class RegistryUnderTest {
   private final Faults faults;
   private final Path directory;
   private final Deque<Storage> opened = new ArrayDeque<>();
+  private final Map<Storage, StorageTarget> origins = new IdentityHashMap<>();
   private final List<ChildJvm> children = new ArrayList<>();
   private final Map<String, String> findings = new ConcurrentSkipListMap<>();
   private @org.jspecify.annotations.Nullable StorageTarget target;
@@ -106,12 +109,12 @@ final class RegistryUnderTest {
   }
 
   Storage open(StorageTarget which) throws StorageException {
-    return keep(new SteadyStorage(viewed(which)));
+    return keep(which, new SteadyStorage(viewed(which)));
   }
 
   /** Opens the registry for rules about failed commits; commits are not retried. */
   Storage openBare() throws StorageException {
-    return keep(viewed(target()));
+    return keep(target(), viewed(target()));
   }
 
   private RetryingStorage viewed(StorageTarget which) throws StorageException {
@@ -131,12 +134,24 @@ final class RegistryUnderTest {
   }
 
   Storage openUnwrapped(StorageTarget which) throws StorageException {
-    return keep(PatientOpen.of(which));
+    return keep(which, PatientOpen.of(which));
   }
 
-  private Storage keep(Storage storage) {
+  /** Adds the retries of {@link #open} to a storage that {@link #openUnwrapped} has opened. */
+  Storage steady(Storage own) {
+    return new SteadyStorage(own, trailOf(own));
+  }
+
+  private CommitTrail trailOf(Storage storage) {
+    synchronized (opened) {
+      return CommitTrail.of(Objects.requireNonNull(origins.get(storage)));
+    }
+  }
+
+  private Storage keep(StorageTarget which, Storage storage) {
     synchronized (opened) {
       opened.push(storage);
+      origins.put(storage, which);
     }
     return storage;
   }
@@ -264,13 +279,12 @@ final class RegistryUnderTest {
    * at the registry that was opened last.
    */
   Optional<String> causeAmongCommits() {
-    StorageTarget known = target;
     Optional<Storage> latest = latest();
-    if (known == null || latest.isEmpty()) {
+    if (latest.isEmpty()) {
       return Optional.empty();
     }
     try {
-      return CommitTrail.of(known).cause(read(latest.get()));
+      return trailOf(latest.get()).cause(read(latest.get()));
     } catch (StorageException | RuntimeException | AssertionError unreadable) {
       // The rule's own failure is more informative than this later one.
       return Optional.empty();

@@ -16,7 +16,9 @@ interface SharedArrayRules extends RuleGroup {
   default void rule_1_4_sharedArraysOutliveLaterCalls() throws Exception {
     Storage own = underTest().openUnwrapped();
     SharingView view = new SharingView();
-    Storage sharing = new SteadyStorage((Storage) view.of(Storage.class, own));
+    Storage sharing =
+        new SteadyStorage(
+            (Storage) view.of(Storage.class, own), CommitTrail.of(underTest().target()));
     FeedReplay replay = new FeedReplay();
     List<MergedFollower> followers = new ArrayList<>();
     for (FeedKind kind : FeedKind.of(own)) {
@@ -25,7 +27,7 @@ interface SharedArrayRules extends RuleGroup {
     }
     for (int round = 0; round < 8; round++) {
       // The ordinary commit must spare shared arrays too.
-      StorageSession session = replay.settle(round % 2 == 0 ? sharing : new SteadyStorage(own));
+      StorageSession session = replay.settle(round % 2 == 0 ? sharing : underTest().steady(own));
       replay.commit(session, sameSizes(round));
       view.arraysMustBeUnchanged();
       RegistryUnderTest.read(sharing);

@@ -116,7 +116,7 @@ interface SharedRules extends RuleGroup {
   default void rule_4_2_readSeesTheCommitsOfOtherProcesses() throws Exception {
     underTest().requires(Capability.SHARED, "one process alone has the registry");
     Storage unwrapped = underTest().openUnwrapped();
-    Storage storage = new SteadyStorage(unwrapped);
+    Storage storage = underTest().steady(unwrapped);
     try (ChildJvm writer = underTest().child()) {
       TargetProcess.tell(writer, "open", "opened");
       TargetProcess.tell(writer, "acquire", "acquired");
@@ -141,7 +141,7 @@ interface SharedRules extends RuleGroup {
     if (!(own instanceof HeadLookup lookup)) {
       throw new NotApplicable("HeadLookup is not implemented");
     }
-    Storage storage = new SteadyStorage(own);
+    Storage storage = underTest().steady(own);
     Storage other = own.capabilities().contains(Capability.SHARED) ? underTest().open() : storage;
     List<Storage> writers = List.of(other, other, storage, other);
     long version = 0;

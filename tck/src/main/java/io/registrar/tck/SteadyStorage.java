@@ -14,8 +14,8 @@ import java.time.Duration;
 final class SteadyStorage extends ForwardingStorage {
   private final Storage storage;
 
-  SteadyStorage(Storage storage) {
-    this(new RetryingStorage(storage, new CommitTrail()));
+  SteadyStorage(Storage storage, CommitTrail trail) {
+    this(new RetryingStorage(storage, trail));
   }
 
   SteadyStorage(RetryingStorage storage) {

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.Batch;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
+import io.registrar.tck.plain.PlainStorageProvider;
+import io.registrar.tck.plain.SharedPlainStorage;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -112,6 +117,45 @@ class CauseOfFailuresTest {
                 assertThat(failure)
                     .hasMessageContaining("follows 1000 records")
                     .hasMessageContaining("if a page ends there"));
+  }
+
+  /** Its head stays as it was before the first commit that this instance made. */
+  public static class MissesItsOwnCommit extends SharedPlainStorage implements HeadLookup {
+    private @Nullable Head stale;
+
+    @Override
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      stale = readHead(Duration.ZERO);
+      return super.commit(by, batch);
+    }
+
+    @Override
+    public synchronized Head readHead(Duration timeout) throws StorageException {
+      load(file);
+      return stale == null ? new Head(version, epoch, header) : stale;
+    }
+  }
+
+  @Test
+  void aCommitThroughAnotherInstanceIsNotBlamed() {
+    assertThat(
+            failuresOf(MissesItsOwnCommit.class, "rule_4_2_readHeadFollowsEveryAcquireAndCommit"))
+        .singleElement()
+        .satisfies(
+            failure ->
+                assertThat(failure)
+                    .hasMessageContaining("readHead() after a commit")
+                    .hasMessageNotContaining("because:"));
+  }
+
+  @Test
+  void aRegistryKeepsItsTrailBesideManyOthers() {
+    StorageTarget target = StorageTarget.of(PlainStorageProvider.class, Path.of("unused"));
+    CommitTrail trail = CommitTrail.of(target);
+    for (int n = 0; n < 100; n++) {
+      CommitTrail.of(target.named("other" + n));
+    }
+    assertThat(CommitTrail.of(target)).isSameAs(trail);
   }
 
   @Test
