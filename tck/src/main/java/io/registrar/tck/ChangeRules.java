@@ -18,9 +18,8 @@ import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assertions;
 
 /** Rules 9.1 and 9.2. Apply to storages that declare CHANGES. */
@@ -94,6 +93,9 @@ interface ChangeRules extends RuleGroup {
       }
     }
     replay.latest().mustBe(RegistryUnderTest.read(storage), "what was told");
+    if (!replay.hasCollected()) {
+      throw NotApplicable.notDecided("the feed delivered nothing beside the commits");
+    }
   }
 
   private static void mustBeQuiet(ChangeFeed feed) throws StorageException {
@@ -204,6 +206,9 @@ interface ChangeRules extends RuleGroup {
         replay.mustFollow(behind, 0, "a feed that fell behind");
       }
       replay.mustCatchUp(underTest().beside(storage), 0, "a new feed");
+      if (!replay.sawGivingUp()) {
+        fallManyCommitsBehind(underTest().beside(storage), session, replay);
+      }
     }
     Storage again = underTest().open();
     if (again.capabilities().contains(Capability.DURABLE)) {
@@ -212,6 +217,21 @@ interface ChangeRules extends RuleGroup {
         replay.mustCatchUp(underTest().beside(again), after, "a feed after reopening");
       }
     }
+    if (!replay.sawGivingUp()) {
+      throw NotApplicable.notDecided("the storage still had all " + replay.version() + " commits");
+    }
+  }
+
+  /** A history may be limited by the number of its commits, and not by their bytes. */
+  private static void fallManyCommitsBehind(
+      Storage followed, StorageSession session, FeedReplay replay) throws StorageException {
+    long start = replay.version();
+    try (ChangeFeed behind = followed.changes(start)) {
+      replay.commit(session, FullBatch.undoing(large(0)));
+      replay.commit(session, ReplayRules.small(1_100));
+      replay.mustFollow(behind, start, "a feed that fell many commits behind");
+    }
+    replay.mustCatchUp(followed, start, "a new feed, many commits behind");
   }
 
   @Rule(
@@ -226,20 +246,20 @@ interface ChangeRules extends RuleGroup {
 
   /** Closes a feed and then the storage, each beside a call that waits. */
   static void mustEndOnClose(Storage storage, MergedChanges feeds) throws Exception {
-    for (boolean all : new boolean[] {false, true}) {
+    // The first close meets a feed that is still starting; the others meet one that waits.
+    for (int round = 0; round < 3; round++) {
+      boolean all = round == 2;
       ChangeFeed feed = feeds.mergedChanges(0);
+      if (round > 0) {
+        FeedReplay.poll(feed, Duration.ofMillis(200));
+      }
       try (Workers workers = new Workers()) {
-        CountDownLatch waits = new CountDownLatch(1);
+        Callable<ClosedException> next =
+            () ->
+                ExpectedFailures.refused(
+                    ClosedException.class, "next, beside a close", () -> untilItFails(feed));
         Future<ClosedException> waiting =
-            workers.start(
-                () -> {
-                  waits.countDown();
-                  return ExpectedFailures.refused(
-                      ClosedException.class, "next, beside a close", () -> untilItFails(feed));
-                });
-        waits.await();
-        // The delay varies when the close happens: before or during the wait.
-        LockSupport.parkNanos(all ? 50_000_000 : 5_000_000);
+            round == 0 ? workers.startAndAwait(next) : workers.startWaiting(next);
         long began = System.nanoTime();
         if (all) {
           storage.close();

@@ -29,6 +29,9 @@ public final class CloseRace {
   private final StorageTarget target;
   private final Markers markers = new Markers(200);
 
+  /** How long the latest commit took. */
+  private volatile long commitNanos;
+
   private CloseRace(StorageTarget target) {
     this.target = target;
   }
@@ -56,13 +59,13 @@ public final class CloseRace {
     AtomicBoolean closed = new AtomicBoolean();
     try (Workers workers = new Workers()) {
       Future<Void> writer = workers.start(() -> write(storage, acknowledged, closed));
-      Future<Void> reader = workers.start(() -> read(storage, closed));
+      Future<Void> reader = workers.startAndAwait(() -> read(storage, closed));
       Deadline.after(BEGIN)
           .await(
               "some commits are acknowledged",
               () -> acknowledged.get() >= first - 1 + BEFORE_CLOSING || writer.isDone());
       // The random delay places the close anywhere in a commit or a read.
-      LockSupport.parkNanos(random.nextInt(3_000_000));
+      LockSupport.parkNanos(random.nextLong(Math.max(3_000_000, commitNanos)));
       storage.close();
       closed.set(true);
       Workers.result(writer);
@@ -77,7 +80,9 @@ public final class CloseRace {
     try {
       while (!closed.get()) {
         int n = acknowledged.get() + 1;
+        long began = System.nanoTime();
         RegistryUnderTest.commit(session, markers.batch(n));
+        commitNanos = System.nanoTime() - began;
         acknowledged.set(n);
       }
       RegistryUnderTest.commit(session, markers.batch(acknowledged.get() + 1));

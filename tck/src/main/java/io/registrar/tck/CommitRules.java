@@ -7,6 +7,7 @@ import io.registrar.spi.Limits;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
+import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,11 +80,16 @@ interface CommitRules extends RuleGroup {
     StorageSession session = RegistryUnderTest.lead(storage);
     AtomicBoolean over = new AtomicBoolean();
     AtomicInteger reads = new AtomicInteger();
+    // A lock within one instance would keep its own readers out of every commit.
+    Storage other = underTest().beside(storage);
+    Occurrences met = new Occurrences();
+    AtomicInteger commits = new AtomicInteger();
     try (Workers workers = new Workers()) {
       List<Future<Integer>> readers = new ArrayList<>();
       for (int i = 0; i < READERS; i++) {
         readers.add(workers.start(() -> readUntil(over, storage, markers, reads)));
       }
+      readers.add(workers.start(() -> readBeside(over, other, markers, commits, met)));
       Deadline least = Deadline.after(GOES_ON);
       Deadline end = Deadline.after(Duration.ofSeconds(10));
       int last = 0;
@@ -91,8 +97,10 @@ interface CommitRules extends RuleGroup {
           && !end.hasPassed()
           && (last < batches
               || reads.get() < READS
+              || met.areTooFew()
               || (last < MOST_BATCHES && !least.hasPassed()))) {
         RegistryUnderTest.commit(session, markers.batch(++last));
+        commits.set(last);
       }
       over.set(true);
       for (Future<Integer> reader : readers) {
@@ -100,6 +108,26 @@ interface CommitRules extends RuleGroup {
       }
       Assertions.assertEquals(last, markers.last(RegistryUnderTest.read(storage), "at the end"));
     }
+    met.requireAny("no commit ended during a read");
+  }
+
+  private static int readBeside(
+      AtomicBoolean over, Storage other, Markers markers, AtomicInteger commits, Occurrences met)
+      throws Exception {
+    int seen = 0;
+    while (!over.get()) {
+      int before = commits.get();
+      try {
+        seen = markers.last(RegistryUnderTest.read(other), "a further reader");
+      } catch (UnavailableException outrun) {
+        // These commits may come faster than rule 4.2 requires a reader to bear.
+        continue;
+      }
+      if (commits.get() > before) {
+        met.add();
+      }
+    }
+    return seen;
   }
 
   private static int readUntil(

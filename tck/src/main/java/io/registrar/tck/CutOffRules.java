@@ -17,6 +17,7 @@ import io.registrar.tck.network.HookFailed;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Rule 8.2: a leader that is suspended, or cannot reach its engine, while another is elected. */
 interface CutOffRules extends RuleGroup {
@@ -34,16 +35,20 @@ interface CutOffRules extends RuleGroup {
     try (Workers workers = new Workers()) {
       StorageTarget other = underTest().targetIn(underTest().directory("cut-off"));
       boolean uncut = underTest().faults().connection().isEmpty();
-      Future<?> cut = workers.start(() -> uncut || cutOff(other));
+      AtomicBoolean replaced = new AtomicBoolean();
+      Future<Boolean> cut = workers.start(() -> !uncut && cutOff(other));
       Election here = underTest().open().election();
       Election there = underTest().open().election();
-      ElectedCandidate.mustKeepTheLead("after its predecessor woke", () -> suspend(here, there));
+      ElectedCandidate.mustKeepTheLead(
+          "after its predecessor woke", () -> suspend(here, there, replaced));
       Deadline.after(LONGEST_LEASE.multipliedBy(4)).await("the cut", cut::isDone);
-      Workers.result(cut);
+      if (!Workers.result(cut) && !replaced.get()) {
+        throw NotApplicable.notDecided("no living leader was replaced within " + LONGEST_LEASE);
+      }
     }
   }
 
-  private boolean suspend(Election here, Election there) throws Exception {
+  private boolean suspend(Election here, Election there, AtomicBoolean replaced) throws Exception {
     try (ChildJvm child = underTest().child()) {
       TargetProcess.tell(child, "open", "opened");
       TargetProcess.tell(child, "campaign", "leads");
@@ -57,6 +62,7 @@ interface CutOffRules extends RuleGroup {
         underTest().found("a suspended leader", "is not replaced within " + LONGEST_LEASE);
         return true;
       }
+      replaced.set(true);
       try (ElectedCandidate next = won.get()) {
         long millis = lease.plus(Deadline.scaled(OutcomeRules.MARGIN)).toMillis();
         String ended = TargetProcess.tell(child, "await-end " + millis, "ended ");
@@ -72,6 +78,7 @@ interface CutOffRules extends RuleGroup {
     }
   }
 
+  /** Returns whether the leader was replaced. */
   private boolean cutOff(StorageTarget target) throws Exception {
     Faults.Connection connection = underTest().offeredConnection();
     Election direct = underTest().open(target).election();
@@ -89,7 +96,7 @@ interface CutOffRules extends RuleGroup {
       proxy.heal();
       won.ifPresent(ElectedCandidate::close);
       TooLate.unless(knows, () -> "a leader whose engine is silent was replaced, and leads on");
-      return true;
+      return won.isPresent();
     }
   }
 }

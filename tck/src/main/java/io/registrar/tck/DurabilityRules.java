@@ -44,7 +44,7 @@ interface DurabilityRules extends RuleGroup {
     Random random = new Random(22);
     int last = 0;
     for (int round = 0; round < 3; round++) {
-      int acknowledged = streamUntilKilled(List.of(), last, random);
+      int acknowledged = streamUntilKilled(List.of(), last, (round + 0.5) / 3, random);
       last = mustHoldThrough(acknowledged, acknowledged + 1);
       if (underTest().capabilities().contains(Capability.SHARED)) {
         // A server may still finish the dead process's last commit, until an acquire fences it.
@@ -77,7 +77,7 @@ interface DurabilityRules extends RuleGroup {
     int last = 0;
     for (int round = 0; round < 2; round++) {
       PowerLoss loss = PowerLoss.of(files, shadow);
-      int acknowledged = streamUntilKilled(loss.launcher(), last, random);
+      int acknowledged = streamUntilKilled(loss.launcher(), last, (round + 1.0) / 3, random);
       FileDamage.copyTree(files, asWritten);
       for (int kind = 0; kind < 4; kind++) {
         loss.leave(images.resolve(Integer.toString(kind)), kind, random);
@@ -95,7 +95,8 @@ interface DurabilityRules extends RuleGroup {
    * Lets a process commit until it is killed at a random moment; returns the last acknowledged
    * batch.
    */
-  private int streamUntilKilled(List<String> launcher, int last, Random random) throws Exception {
+  private int streamUntilKilled(List<String> launcher, int last, double part, Random random)
+      throws Exception {
     try (ChildJvm child = underTest().child(launcher)) {
       TargetProcess.tell(child, "open", "opened");
       String acquired = TargetProcess.tell(child, "acquire", "acquired ");
@@ -104,11 +105,14 @@ interface DurabilityRules extends RuleGroup {
           () -> "a new process must find all as it was, and said: " + acquired);
       child.send("stream " + (last + 1));
       int acknowledged = number(TargetProcess.next(child, "committed "));
-      for (int more = random.nextInt(60); more > 0; more--) {
+      long began = System.nanoTime();
+      int more = Math.max(1, random.nextInt(60));
+      for (int n = 0; n < more; n++) {
         acknowledged = number(TargetProcess.next(child, "committed "));
       }
-      // The random delay places the kill anywhere in the following commits.
-      LockSupport.parkNanos(random.nextInt(5_000_000));
+      long span = Math.max(5_000_000, (System.nanoTime() - began) / more);
+      // Each round places its kill in another part of the following commits, even of slow ones.
+      LockSupport.parkNanos((long) (span * part));
       child.kill();
       List<String> rest = child.drain();
       return rest.isEmpty() ? acknowledged : Math.max(acknowledged, lastOf(rest, acknowledged));

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -95,26 +95,31 @@ public abstract class ElectionCellTck {
 
   @Test
   final void ofRacingCreatesAtMostOneWins() throws Exception {
-    for (int race = 0; race < RACES / RACERS; race++) {
-      race(racers(unused()), Optional.empty(), race);
+    Occurrences met = new Occurrences();
+    for (int race = 0; race < RACES / RACERS || met.areTooFew(); race++) {
+      race(racers(unused()), Optional.empty(), race, met);
     }
+    met.requireAny("no two creates overlapped");
   }
 
   @Test
   final void ofRacingReplacesAtMostOneWins() throws Exception {
     List<RetryingCell> racers = racers(unused());
     racers.get(0).mustWrite(Optional.empty(), bytes(-1));
-    for (int race = 0; race < RACES; race++) {
-      race(racers, racers.get(0).read(), race);
+    Occurrences met = new Occurrences();
+    for (int race = 0; race < RACES || met.areTooFew(); race++) {
+      race(racers, racers.get(0).read(), race, met);
     }
+    met.requireAny("no two replaces overlapped");
   }
 
   /**
    * Races conditional writes. All may return false, since false does not prove that a write failed.
    */
-  private static void race(List<RetryingCell> racers, Optional<Tagged> seen, int race)
+  private static void race(
+      List<RetryingCell> racers, Optional<Tagged> seen, int race, Occurrences met)
       throws Exception {
-    CyclicBarrier start = new CyclicBarrier(racers.size());
+    CountDownLatch start = new CountDownLatch(racers.size());
     try (Workers workers = new Workers()) {
       List<Future<Optional<byte[]>>> writes = new ArrayList<>();
       for (RetryingCell racer : racers) {
@@ -122,8 +127,8 @@ public abstract class ElectionCellTck {
         writes.add(
             workers.start(
                 () -> {
-                  start.await();
-                  return racer.write(seen, bytes) ? Optional.of(bytes) : Optional.empty();
+                  boolean wrote = met.race(start, () -> racer.write(seen, bytes));
+                  return wrote ? Optional.of(bytes) : Optional.empty();
                 }));
       }
       List<byte[]> won = new ArrayList<>();

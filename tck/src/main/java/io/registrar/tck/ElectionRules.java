@@ -9,9 +9,11 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assertions;
 
 /**
@@ -30,6 +32,9 @@ interface ElectionRules extends RuleGroup {
 
   /** Long enough for a release that is sent in the background to arrive. */
   Duration A_MOMENT = Duration.ofMillis(300);
+
+  /** The time in which a resignation must show: less than what is left of most leases. */
+  Duration RELEASED = Duration.ofSeconds(1);
 
   Candidate FIRST = new Candidate("first", "http://127.0.0.1:1");
   Candidate SECOND = new Candidate("second", "http://127.0.0.1:2");
@@ -81,16 +86,43 @@ interface ElectionRules extends RuleGroup {
     underTest().requires(Capability.ELECTION, "there are no candidates");
     Election here = underTest().open().election();
     Election there = underTest().open().election();
+    // One release may get lost, and its lease is then left to run out.
+    for (int attempt = 1; !handsOver(here, there); attempt++) {
+      TooLate.unless(
+          attempt < 3,
+          () ->
+              "a leader was still told as the leader "
+                  + Deadline.scaled(RELEASED)
+                  + " after it had resigned, 3 times");
+    }
+  }
+
+  /** Returns false if the successor may owe its lead to the lease's expiry. */
+  private static boolean handsOver(Election here, Election there) throws Exception {
     Leadership first = ElectedCandidate.of(here, FIRST).leadership();
     try (Workers workers = new Workers()) {
-      Future<ElectedCandidate> waiting = workers.start(() -> ElectedCandidate.of(there, SECOND));
+      Future<ElectedCandidate> waiting =
+          workers.startWaiting(() -> ElectedCandidate.of(there, SECOND));
       first.resign();
       first.resign();
       Assertions.assertTrue(first.awaitEnd(Duration.ZERO), "a resigned leadership has ended");
+      boolean released = isReleased(here, waiting);
       try (ElectedCandidate second = Workers.result(waiting)) {
         second.mustBeKnownTo(here);
       }
+      return released;
     }
+  }
+
+  private static boolean isReleased(Election asked, Future<?> successor) throws StorageException {
+    Duration timeout = RegistryUnderTest.timeout();
+    Deadline end = Deadline.after(RELEASED);
+    while (!successor.isDone() && !end.hasPassed()) {
+      LockSupport.parkNanos(2_000_000);
+    }
+    return successor.isDone()
+        || !RetryBudget.with("leader", timeout, () -> asked.leader(timeout))
+            .equals(Optional.of(FIRST));
   }
 
   @Rule(

@@ -19,6 +19,7 @@ interface FailedWriteRules extends RuleGroup {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
     FeedReplay replay = new FeedReplay();
     Storage storage = underTest().openBare();
+    boolean failed = false;
     int tooLarge = Math.min(storage.limits().maxValueBytes(), 32 << 20) + 1;
     try (ChangeFeed feed = underTest().beside(storage).changes(0);
         AutoCloseable follower = replay.collect(feed)) {
@@ -31,11 +32,15 @@ interface FailedWriteRules extends RuleGroup {
         }
         Outcome outcome = replay.attempt(session, batch, timeout);
         Thread.interrupted();
+        failed |= outcome != Outcome.COMMITTED;
         session = outcome == Outcome.UNKNOWN ? replay.settle(storage) : session;
       }
     }
     replay.mustMatchCollected("a feed beside failing commits");
     replay.mustCatchUp(storage, 0, "a feed after failed commits");
+    if (!failed) {
+      throw NotApplicable.notDecided("no commit failed");
+    }
   }
 
   @Rule(
@@ -60,6 +65,9 @@ interface FailedWriteRules extends RuleGroup {
           outcome = replay.attempt(session, batch, RegistryUnderTest.timeout());
         }
         disk.makeRoom();
+        if (outcome == Outcome.COMMITTED) {
+          throw NotApplicable.notDecided("no commit failed on the full disk");
+        }
         if (outcome != Outcome.UNKNOWN) {
           replay.attempt(session, Samples.put("b", "with room"), RegistryUnderTest.timeout());
         }

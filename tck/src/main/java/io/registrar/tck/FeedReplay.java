@@ -172,10 +172,10 @@ final class FeedReplay {
   }
 
   /** Collects events on another thread, which also sees one that is published and taken back. */
-  AutoCloseable collect(ChangeFeed feed) {
+  AutoCloseable collect(ChangeFeed feed) throws Exception {
     Workers workers = new Workers();
     AtomicBoolean over = new AtomicBoolean();
-    Future<?> following = workers.start(() -> collectUntil(over, feed));
+    Future<?> following = workers.startAndAwait(() -> collectUntil(over, feed));
     return () -> {
       try (workers) {
         // The delay gives a wrongly published commit time to arrive.
@@ -197,6 +197,15 @@ final class FeedReplay {
       }
     }
     return true;
+  }
+
+  /** Whether a feed has answered {@link #mustFollow} with {@code StartFromSnapshot}. */
+  boolean sawGivingUp() {
+    return !givenUp.isEmpty();
+  }
+
+  boolean hasCollected() {
+    return !collected.isEmpty();
   }
 
   /** Compares what was collected from version 0 on, and returns the last version of it. */

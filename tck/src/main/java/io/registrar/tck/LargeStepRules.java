@@ -38,13 +38,19 @@ interface LargeStepRules extends RuleGroup {
 
   private void followsFullBatches(FeedKind kind) throws Exception {
     Limits declared = kind.required(underTest()).limits();
+    boolean any = false;
     for (FullBatch shape : FullBatch.values()) {
       // A feed may give up on large commits (9.4). Try the minimum limits first, and the declared
       // limits only if the feed delivered that step.
-      if (delivers(kind, shape, "least", own -> Limits.LEAST) && !declared.equals(Limits.LEAST)) {
+      boolean delivered = delivers(kind, shape, "least", own -> Limits.LEAST);
+      any |= delivered;
+      if (delivered && !declared.equals(Limits.LEAST)) {
         // Limits may depend on the location, as ZooKeeper's do on the length of its path.
         delivers(kind, shape, "declared", Storage::limits);
       }
+    }
+    if (!any) {
+      throw NotApplicable.notDecided("the feed answered StartFromSnapshot to every full batch");
     }
   }
 
@@ -68,7 +74,7 @@ interface LargeStepRules extends RuleGroup {
     try (MergedFollower follower = MergedFollower.of(kind, own, 0);
         Workers workers = new Workers()) {
       Future<Boolean> following =
-          workers.start(
+          workers.startAndAwait(
               () -> {
                 try {
                   return follower.reaches(large);

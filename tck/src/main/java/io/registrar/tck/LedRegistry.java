@@ -14,6 +14,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.FileDamage;
+import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.tck.network.HookFailed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,22 @@ final class LedRegistry {
     }
     // An opening may have left files of its own.
     led.restore();
+    // A storage that refuses every copy would seem to detect every damage.
+    led.requireAccepted();
+    led.restore();
     return led;
+  }
+
+  private void requireAccepted() throws Exception {
+    try (Storage storage = target.openSteadily();
+        Registrar registrar = Registrar.recover(storage, options())) {
+      Assertions.assertEquals(agents, agentsOf(registrar), "the agents in an undamaged copy");
+    } catch (StorageException | RecoveryException refused) {
+      if (TooLate.explains(refused)) {
+        throw refused;
+      }
+      throw NotApplicable.notDecided("even an undamaged copy of the files is refused: " + refused);
+    }
   }
 
   /** Its non-empty files. */

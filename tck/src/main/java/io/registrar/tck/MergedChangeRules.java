@@ -14,7 +14,6 @@ import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assertions;
 
 /** Rules 9.3 to 9.5. Apply to storages that implement {@link MergedChanges}. */
@@ -33,7 +32,7 @@ interface MergedChangeRules extends RuleGroup {
         StorageSession session = RegistryUnderTest.lead(storage);
         long start = replay.version();
         try (MergedFollower behind = new MergedFollower(own, start)) {
-          Future<Boolean> following = workers.start(() -> live.reaches(start + count));
+          Future<Boolean> following = workers.startAndAwait(() -> live.reaches(start + count));
           replay.commit(session, ReplayRules.small(count));
           Workers.result(following);
           live.mustKeepUp(replay, "a feed beside commits");
@@ -98,9 +97,9 @@ interface MergedChangeRules extends RuleGroup {
         OutcomeRules.mustBeInTime("next", brief, began);
         Assertions.assertTrue(System.nanoTime() - began > brief.toNanos() / 2, "next did not wait");
         Future<ChangeEvent> waiting =
-            workers.start(() -> next(feed, Deadline.scaled(OutcomeRules.MARGIN).multipliedBy(2)));
-        // The delay lets the wait begin; the verdict on a correct feed does not depend on it.
-        LockSupport.parkNanos(brief.toNanos() / 2);
+            workers.startWaiting(
+                () -> next(feed, Deadline.scaled(OutcomeRules.MARGIN).multipliedBy(2)));
+
         RegistryUnderTest.commit(session, Samples.put("a", "value " + n));
         began = System.nanoTime();
         ChangeEvent told = Workers.result(waiting);

@@ -7,6 +7,15 @@ final class NotApplicable extends TestAbortedException {
   private static final long serialVersionUID = 1L;
 
   NotApplicable(String reason) {
-    super("not applicable: " + reason);
+    this("not applicable: ", reason);
+  }
+
+  private NotApplicable(String prefix, String reason) {
+    super(prefix + reason);
+  }
+
+  /** The test found nothing wrong, but the condition that it is about never occurred. */
+  static NotApplicable notDecided(String reason) {
+    return new NotApplicable("not decided: ", reason);
   }
 }

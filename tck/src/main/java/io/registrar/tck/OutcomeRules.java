@@ -13,10 +13,6 @@ import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assertions;
 
@@ -63,33 +59,7 @@ interface OutcomeRules extends RuleGroup {
           "an interrupted commit ends in its version, in a certain failure, or unknown: the truth",
       lookAt = "InterruptedException turned into a definite failure after the write was sent")
   default void rule_5_2_anInterruptedCommitIsToldTruly() throws Exception {
-    commitUnder(60, OutcomeRules::interrupted);
-  }
-
-  private static Outcome interrupted(StorageSession session, int n) throws Exception {
-    CompletableFuture<Thread> committing = new CompletableFuture<>();
-    AtomicBoolean sent = new AtomicBoolean();
-    try (Workers workers = new Workers()) {
-      Future<Outcome> call =
-          workers.start(
-              () -> {
-                committing.complete(Thread.currentThread());
-                Outcome told = outcome(session, n, RegistryUnderTest.timeout());
-                Deadline.after(Workers.WAIT).awaitUninterrupted("the interrupt", sent::get);
-                Assertions.assertTrue(
-                    Thread.currentThread().isInterrupted(), "the commit swallowed the interrupt");
-                Assertions.assertTrue(
-                    told == Outcome.COMMITTED || !session.ignoresInterrupts(),
-                    () -> "it says that it ignores interrupts, and by one ended " + told);
-                return told;
-              });
-      Thread caller = Workers.result(committing);
-      // The random delay places the interrupt before, during or after the write.
-      LockSupport.parkNanos(new Random(n).nextInt(1_500_000));
-      caller.interrupt();
-      sent.set(true);
-      return Workers.result(call);
-    }
+    commitUnder(80, new InterruptedCommits());
   }
 
   private static Duration shortTimeout(int n) {
@@ -107,8 +77,10 @@ interface OutcomeRules extends RuleGroup {
     Storage storage = underTest().openBare();
     StorageSession session = RegistryUnderTest.lead(storage);
     int unknown = 0;
+    Attempt interrupted = new InterruptedCommits();
     for (int n = 1; n <= 60; n++) {
-      Outcome told = n % 2 == 0 ? interrupted(session, n) : outcome(session, n, shortTimeout(n));
+      Outcome told =
+          n % 2 == 0 ? interrupted.make(session, n) : outcome(session, n, shortTimeout(n));
       if (told == Outcome.UNKNOWN) {
         unknown++;
         mustBeOver(session);

@@ -88,7 +88,8 @@ interface ReadingRules extends RuleGroup {
       Future<Integer> writer = workers.start(load);
       Deadline least = Deadline.after(LOAD);
       int reads = 0;
-      while (!writer.isDone() && (reads < READS || !least.hasPassed())) {
+      Occurrences met = new Occurrences();
+      while (!writer.isDone() && (reads < READS || met.areTooFew() || !least.hasPassed())) {
         int before = load.acknowledged();
         long began = System.nanoTime();
         load.readBegins();
@@ -103,9 +104,13 @@ interface ReadingRules extends RuleGroup {
             () ->
                 "a read ended after " + took + ", when " + load.acknowledged() + " commits ended");
         reads++;
+        if (load.acknowledged() > before) {
+          met.add();
+        }
       }
       load.end();
       Workers.result(writer);
+      met.requireAny("no commit ended during a read");
     }
   }
 }

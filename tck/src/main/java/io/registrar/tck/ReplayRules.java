@@ -114,5 +114,8 @@ interface ReplayRules extends RuleGroup {
       replay.mustFollow(asked, 1, "a feed that was quiet for " + IDLE);
       replay.mustFollow(left, 1, "a feed that was not asked for " + IDLE);
     }
+    if (replay.sawGivingUp()) {
+      throw NotApplicable.notDecided("a feed answered StartFromSnapshot instead of going on");
+    }
   }
 }

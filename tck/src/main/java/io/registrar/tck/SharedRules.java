@@ -178,7 +178,8 @@ interface SharedRules extends RuleGroup {
       lookAt = "the atomic step of acquire and of commit: check and write must be one")
   default void rule_3_4_twoProcessesRaceToAcquireAndCommit() throws Exception {
     underTest().requires(Capability.SHARED, "one process alone has the registry");
-    int each = 40;
+    int each = 0;
+    boolean met = false;
     SortedMap<Long, Integer> acknowledged = new TreeMap<>();
     try (ChildJvm odd = underTest().child();
         ChildJvm even = underTest().child()) {
@@ -187,10 +188,14 @@ interface SharedRules extends RuleGroup {
       }
       mustFence(even, odd);
       mustFence(odd, even);
-      odd.send("race 1 " + each);
-      even.send("race 2 " + each);
-      for (ChildJvm child : List.of(odd, even)) {
-        collect(child, acknowledged);
+      // One process may finish before the other begins, and the race is then run again.
+      while (!met && each < 200) {
+        odd.send("race " + (2 * each + 1) + " 40");
+        even.send("race " + (2 * each + 2) + " 40");
+        for (ChildJvm child : List.of(odd, even)) {
+          met |= collect(child, acknowledged);
+        }
+        each += 40;
       }
     }
     RegistryContents state = RegistryUnderTest.read(underTest().open());
@@ -203,6 +208,9 @@ interface SharedRules extends RuleGroup {
         Integer.toString(last),
         new String(state.header().bytes(), StandardCharsets.UTF_8),
         "the last batch's header");
+    if (!met) {
+      throw NotApplicable.notDecided("neither process ever overtook the other");
+    }
   }
 
   /** Forces the order of the two acquires, which a race might never produce. */
@@ -219,7 +227,9 @@ interface SharedRules extends RuleGroup {
     }
   }
 
-  private static void collect(ChildJvm child, Map<Long, Integer> acknowledged) throws Exception {
+  /** Returns whether the other process has overtaken this one. */
+  private static boolean collect(ChildJvm child, Map<Long, Integer> acknowledged) throws Exception {
+    boolean overtaken = false;
     for (String line = child.readLine(); !line.equals("arrived"); line = child.readLine()) {
       String[] words = line.split(" ");
       if (words[0].equals("committed")) {
@@ -227,8 +237,10 @@ interface SharedRules extends RuleGroup {
         Assertions.assertNull(other, "version " + words[2] + " was given to two batches");
       } else {
         Assertions.assertEquals("overtaken", words[0], line);
+        overtaken = true;
       }
     }
+    return overtaken;
   }
 
   private static void startStreaming(ChildJvm holder, int from) throws Exception {

@@ -48,8 +48,9 @@ interface TakeoverRules extends RuleGroup {
       lookAt = "two acquires that read the same epoch, and both write the next")
   default void rule_3_4_ofConcurrentAcquiresTheLatestWins() throws Exception {
     Storage storage = underTest().open();
-    for (int round = 0; round < 10; round++) {
-      TreeMap<Long, StorageSession> sessions = acquireTogether(storage, 6);
+    Occurrences met = new Occurrences();
+    for (int round = 0; round < 10 || met.areTooFew(); round++) {
+      TreeMap<Long, StorageSession> sessions = acquireTogether(storage, 6, met);
       RegistryContents before = RegistryUnderTest.read(storage);
       StorageSession latest = sessions.pollLastEntry().getValue();
       for (StorageSession earlier : sessions.values()) {
@@ -63,22 +64,17 @@ interface TakeoverRules extends RuleGroup {
           RegistryUnderTest.commit(latest, Samples.put("a", "latest " + round)),
           "the version of the latest session's commit");
     }
+    met.requireAny("no two acquires overlapped");
   }
 
-  private static TreeMap<Long, StorageSession> acquireTogether(Storage storage, int count)
-      throws Exception {
+  private static TreeMap<Long, StorageSession> acquireTogether(
+      Storage storage, int count, Occurrences met) throws Exception {
     TreeMap<Long, StorageSession> sessions = new TreeMap<>();
     try (Workers workers = new Workers()) {
       CountDownLatch ready = new CountDownLatch(count);
       List<Future<StorageSession>> calls = new ArrayList<>();
       for (int i = 0; i < count; i++) {
-        calls.add(
-            workers.start(
-                () -> {
-                  ready.countDown();
-                  ready.await();
-                  return RegistryUnderTest.lead(storage);
-                }));
+        calls.add(workers.start(() -> met.race(ready, () -> RegistryUnderTest.lead(storage))));
       }
       for (Future<StorageSession> call : calls) {
         StorageSession session;

@@ -41,10 +41,15 @@ final class KillMatrix {
         BrokenShortcuts.RefillsABufferOfTheSameSize.class,
         "nextShared refills a large buffer that fits");
     add("1.4", BrokenShortcuts.SharesChangesWithoutDeletes.class, "nextShared drops deletes");
+    add(
+        "2.1",
+        BrokenMoments.IsAtomicOnlyForItsOwnReaders.class,
+        "another instance sees half a commit");
     add("2.1", BrokenRecords.AppliesKeyByKey.class, "a batch is applied key by key");
     add("2.1", BrokenRecords.MislabelsTheHeader.class, "long headers are cut");
     add("2.1", BrokenBatches.SplitsLargeBatches.class, "more than 1,000 keys are two transactions");
     add("2.1", BrokenBatches.MovesTheHeadFirst.class, "the head moves before the records do");
+    add("2.2", BrokenMoments.TearsLateInASlowCommit.class, "two writes, late in a slow commit");
     add("2.2", BrokenSessions.AcknowledgesBeforeItIsDurable.class, "acknowledges before writing");
     add("2.2", BrokenRestarts.NeverSyncs.class, "the sync option is never set");
     add("2.3", BrokenSessions.CountsVersionsInMemory.class, "a restart resets the version");
@@ -142,6 +147,7 @@ final class KillMatrix {
         BrokenCorners.ReadsOnAtTheLatestVersion.class,
         "newer records replace forgotten ones");
     add("4.3", BrokenRecords.SnapshotsAreLive.class, "a snapshot shows later commits");
+    add("5.2", BrokenMoments.FailsOnALateInterrupt.class, "a late interrupt is told as a failure");
     add(
         "5.2",
         BrokenSessions.CallsAnInterruptedCommitFailed.class,
@@ -156,6 +162,8 @@ final class KillMatrix {
     add("5.3", BrokenErrors.LandsWhereNobodyCommits.class, "a commit in doubt lands 150 ms late");
     add("5.3", BrokenErrors.PlaysWhatWasInDoubt.class, "reopening applies a commit in doubt");
     add("5.4", BrokenOutcomes.WaitsWithoutATimeout.class, "waits for ever, or for 6 seconds");
+    add("6.1", BrokenMoments.CrashesWhenClosedInItsWait.class, "a close crashes a waiting feed");
+    add("6.1", BrokenMoments.AcknowledgesOnALateClose.class, "a close late in a commit loses it");
     add("6.1", BrokenSessions.ServesAfterClose.class, "a closed storage still serves calls");
     add("6.1", BrokenRestarts.AcknowledgesAfterClose.class, "acknowledges commits after close");
     add(
@@ -181,12 +189,18 @@ final class KillMatrix {
     add("7.3", BrokenSessions.SwallowsTheErrorsOfTheDisk.class, "disk errors are only logged");
     add("7.3", BrokenErrors.WritesTheFailedWithTheNext.class, "a failed batch is written later");
     add("7.3", BrokenErrors.TakesBackPutsAlone.class, "a failed commit's deletes stay");
+    add(
+        "8.3",
+        BrokenMoments.LeadsUnnamedAfterAWait.class,
+        "a winner that waited keeps the old name");
+    add("8.3", BrokenMoments.LetsItsLeaseRunOut.class, "resign leaves a short lease to expire");
     add("9.1", BrokenCorners.TellsOnlyWhatFitsAMessage.class, "keys beyond 256 KiB are left out");
     add("9.1", BrokenChanges.SkipsAChange.class, "every seventh change is skipped");
     add("9.1", BrokenChanges.TellsAChangeTwice.class, "every seventh change is repeated");
     add("9.1", BrokenChanges.TellsTheLatestFirst.class, "the newest pending change comes first");
     add("9.1", BrokenChanges.TellsBeforeItIsDurable.class, "published before it is written");
     add("9.1", BrokenChanges.TellsWhatIsRefused.class, "published before the fence is checked");
+    add("9.2", BrokenMoments.TrimsAtAThousandUnsaid.class, "skips what is 1,000 commits old");
     add("9.2", BrokenCorners.TellsPastTheForgotten.class, "forgotten commits are skipped");
     add("9.2", BrokenChanges.LeavesAGap.class, "begins with the oldest change that is kept");
     add("9.2", BrokenChanges.ForgetsItAllUnsaid.class, "changes of earlier processes are skipped");

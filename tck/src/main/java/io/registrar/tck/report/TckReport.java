@@ -101,7 +101,17 @@ public record TckReport(
         + without(NO_REPLICAS, "lagging replicas and failover (the kit needs Faults.withReplicas)")
         + durable
         + verdict
-        + (excluded > 0 ? " " + excluded + " were excluded." : "");
+        + (excluded > 0 ? " " + excluded + " were excluded." : "")
+        + undecided();
+  }
+
+  private String undecided() {
+    List<String> tests =
+        results.stream()
+            .filter(result -> result.detail().startsWith("not decided: "))
+            .map(RuleResult::test)
+            .toList();
+    return tests.isEmpty() ? "" : " Not decided: " + String.join(", ", tests) + ".";
   }
 
   /** Most mistakes of a shared storage show only when its connection fails. */
