@@ -80,7 +80,7 @@ final class EnsembleClient implements AutoCloseable {
       throws UnavailableException {
     EnsembleClient ensemble = start(CuratorClient.of(connection, maxRequestBytes), connection);
     if (!ensemble.awaitConnected(deadline)) {
-      ensemble.abandon();
+      ensemble.abandon(deadline);
       throw new UnavailableException(
           ensemble.loginRefused
               ? ensemble.refusal()
@@ -259,9 +259,9 @@ final class EnsembleClient implements AutoCloseable {
    * Closes it for a call that has failed and must end. ZooKeeper's client waits for a silent server
    * up to its session timeout before it closes; that wait goes on in the background.
    */
-  void abandon() {
+  void abandon(Deadline call) {
     Thread closing = Daemons.start("registrar-zookeeper-close", this::close);
-    Uninterruptibly.join(Deadline.after(Duration.ofSeconds(1)), closing);
+    Uninterruptibly.join(call.atMost(Duration.ofSeconds(1)), closing);
   }
 
   @Override

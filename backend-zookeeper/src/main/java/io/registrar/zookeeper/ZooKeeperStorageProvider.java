@@ -130,7 +130,7 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
       throw new ZooKeeperFailures(ensemble).unanswered("opening " + layout.root(), deadline, e);
     } finally {
       if (opened == null) {
-        ensemble.abandon();
+        ensemble.abandon(deadline);
       }
     }
   }
