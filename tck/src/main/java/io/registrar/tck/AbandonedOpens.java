@@ -64,8 +64,7 @@ final class AbandonedOpens {
     }
   }
 
-  private static Optional<Storage> open(StorageTarget target, Duration timeout)
-      throws StorageException {
+  static Optional<Storage> open(StorageTarget target, Duration timeout) throws StorageException {
     StorageProvider provider = target.newProvider();
     StorageSettings settings =
         StorageSettings.read(provider, target.registry(), target.workDirectory(), target.options());

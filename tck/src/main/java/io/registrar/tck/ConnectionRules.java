@@ -7,6 +7,7 @@ import io.registrar.tck.network.Fate;
 import io.registrar.tck.network.FaultEnumeration;
 import io.registrar.tck.network.ProxiedEngine;
 import io.registrar.tck.network.SpiCall;
+import io.registrar.tck.network.TimeoutTrials;
 import io.registrar.tck.report.TckReport;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -17,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The contract over a network that fails. Each test is a part of one {@link FaultEnumeration}, and
- * is judged by all rules. They apply to storages that offer a connection.
+ * The contract over a network that fails. Most tests are a part of one {@link FaultEnumeration},
+ * and are judged by all rules. They apply to storages that offer a connection.
  */
 interface ConnectionRules extends RuleGroup {
   /** The time allowed for a few commits on a healthy connection. */
@@ -160,22 +161,51 @@ interface ConnectionRules extends RuleGroup {
         "merged feeds", SpiCall.MERGED_LIVE.to(SpiCall.MERGED_LARGE), EnumSet.allOf(Fate.class));
   }
 
-  private void enumerate(String what, Set<SpiCall> calls, Set<Fate> fates) throws Exception {
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Rule(
+      value = "5.4",
+      expects = "a call ends within its timeout, however many steps and attempts it makes",
+      lookAt =
+          "a request, a login, a repetition or the search for a lost outcome that gets the whole timeout; start one Deadline for the call, and give each step what is left")
+  default void rule_5_4_aTimeoutBoundsTheWholeCall() throws Exception {
+    TimeoutTrials trials =
+        new TimeoutTrials(proxiedEngine(Optional.empty()), HistoryRules.SEED, time());
+    underTest().found("timeouts of whole calls", trials.run(underTest().openUnwrapped()));
+  }
+
+  @Rule(
+      value = "6.4",
+      expects =
+          "opens whose connection is refused, cut or silent leave no threads and files, and the next open works",
+      lookAt =
+          "a client, a pool, a socket or a lock that open() has made before the step that fails")
+  default void rule_6_4_opensThatFailAtTheNetworkLeakNothing() throws Exception {
+    Faults.Connection connection = underTest().offeredConnection();
+    int failed = FailedOpens.leaveNothing(underTest().target(), connection);
+    if (failed == 0) {
+      throw new NotApplicable("open succeeds without reaching the engine");
+    }
+    underTest().found("opens that failed at the network", Integer.toString(failed));
+  }
+
+  private ProxiedEngine proxiedEngine(Optional<WatchedErrorReply> errors) throws Exception {
     Faults.Connection connection = underTest().offeredConnection();
     // The first to open an engine may set it up; the trials then open it all at once.
     underTest().open().close();
     Faults faults = underTest().faults();
     AtomicInteger untouched = new AtomicInteger();
-    Optional<WatchedErrorReply> errors = faults.errors().map(WatchedErrorReply::new);
-    ProxiedEngine engine =
-        new ProxiedEngine(
-            underTest().target(),
-            () ->
-                underTest().targetIn(underTest().directory("first" + untouched.incrementAndGet())),
-            connection.engine(),
-            connection.detour(),
-            errors.map(Faults.ErrorReply.class::cast),
-            faults.forgetting());
+    return new ProxiedEngine(
+        underTest().target(),
+        () -> underTest().targetIn(underTest().directory("first" + untouched.incrementAndGet())),
+        connection.engine(),
+        connection.detour(),
+        errors.map(Faults.ErrorReply.class::cast),
+        faults.forgetting());
+  }
+
+  private void enumerate(String what, Set<SpiCall> calls, Set<Fate> fates) throws Exception {
+    Optional<WatchedErrorReply> errors = underTest().faults().errors().map(WatchedErrorReply::new);
+    ProxiedEngine engine = proxiedEngine(errors);
     if (errors.isEmpty()) {
       underTest().found(TckReport.ERROR_REPLIES, TckReport.NOT_OFFERED);
     }

@@ -90,7 +90,7 @@ public final class OpenAndClose {
   }
 
   /** Waits until resource use is back at the baseline or stops changing, and returns it. */
-  private static ProcessResources settled(ProcessResources before) throws IOException {
+  static ProcessResources settled(ProcessResources before) throws IOException {
     Deadline settled = Deadline.after(SETTLED);
     Deadline still = Deadline.after(STILL);
     ProcessResources after = ProcessResources.now();

@@ -73,6 +73,8 @@ class IdleHooksTest {
     for (String test :
         List.of(
             COMMITS,
+            "rule_5_4_aTimeoutBoundsTheWholeCall",
+            "rule_6_4_opensThatFailAtTheNetworkLeakNothing",
             "rule_6_2_openingAndClosingAreHarmlessAtEveryExchange",
             "rule_9_1_aFeedGoesOnAfterACutConnection")) {
       mustBlame("withConnection", run(idle, test));

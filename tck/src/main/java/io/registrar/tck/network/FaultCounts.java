@@ -23,8 +23,8 @@ final class FaultCounts {
   /** Counts a trial if its fault was injected, and returns its result. */
   synchronized Passed add(Combination it, Passed passed) {
     if (passed.result() == Result.INJECTED && hasAFault(it)) {
-      counts.merge(it.fault(), 1, Integer::sum);
-      forgotten += it.interference() == Interference.FORGETS ? 1 : 0;
+      counts.merge(it.fault(), passed.lacking().contains(it.fault()) ? 0 : 1, Integer::sum);
+      forgotten += it.interference().forgets() ? 1 : 0;
     }
     return passed;
   }

@@ -76,9 +76,9 @@ public final class FaultEnumeration {
       counts.expect(product);
       Optional<Deadline> end = time.map(Deadline::after);
       TrialPlan plan = new TrialPlan(product, new Random(seed));
-      reachMinimumBeside(
-          calls.contains(SpiCall.RENEWAL) && restartable.isEmpty() ? LateLeaseTrial.ALL : List.of(),
-          plan);
+      List<LateLeaseTrial> late =
+          calls.contains(SpiCall.RENEWAL) && restartable.isEmpty() ? LateLeaseTrial.ALL : List.of();
+      reachMinimumBeside(late, plan);
       int least = plan.doneCount();
       BooleanSupplier lasts = () -> !end.map(Deadline::hasPassed).orElse(false);
       if (lasts.getAsBoolean()) {
@@ -88,12 +88,17 @@ public final class FaultEnumeration {
       if (plan.doneCount() == 0 && !calls.stream().allMatch(SpiCall::mayBeLocal)) {
         throw HookFailed.idleDetour();
       }
+      List<String> undecided = new ArrayList<>(plan.undecided(calls));
+      late.stream()
+          .filter(it -> !trials.cameAbout(it))
+          .forEach(it -> undecided.add(it.condition()));
       return String.format(
           Locale.ROOT,
-          "%,d of %,d combinations (at least %,d)",
+          "%,d of %,d combinations (at least %,d)%s",
           plan.doneCount(),
           product.size(),
-          least);
+          least,
+          Undecided.suffix(undecided));
     } finally {
       threads.shutdownNow();
     }

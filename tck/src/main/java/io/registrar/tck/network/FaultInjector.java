@@ -54,6 +54,7 @@ final class FaultInjector {
   private int requests;
   private long sentBytes;
   private int injectedAt;
+  private boolean secondPartInjected;
   private @Nullable Object targeted;
 
   FaultInjector(Exchange exchange, Fate fault) {
@@ -96,6 +97,11 @@ final class FaultInjector {
     injected.complete(true);
   }
 
+  /** Whether the fault has a second part, which the call has not met. */
+  synchronized boolean lacksItsSecondPart() {
+    return fault.hasASecondPart() && !secondPartInjected;
+  }
+
   synchronized int count() {
     return count;
   }
@@ -118,6 +124,7 @@ final class FaultInjector {
       boolean second =
           injectedAt > 0 && fault.hasASecondPart() && count == injectedAt + exchange.later();
       if (second && fault.aftermath == Fate.Aftermath.LANDS) {
+        secondPartInjected = true;
         return Action.LAND_FIRST;
       } else if (second || count == exchange.number()) {
         targeted = connection;
@@ -129,6 +136,7 @@ final class FaultInjector {
     }
     targeted = null;
     if (injectedAt > 0) {
+      secondPartInjected = true;
       return Action.LOSE;
     }
     injectedAt = count;

@@ -52,6 +52,11 @@ final class FaultProxy implements AutoCloseable {
     }
   }
 
+  /** Begins a silence without waiting for an exchange. */
+  void fallSilent() {
+    trouble = Fate.Aftermath.SILENCE;
+  }
+
   /** Begins an outage without waiting for an exchange. */
   void injectBetweenExchanges() {
     trouble = Fate.Aftermath.OUTAGE;

@@ -6,7 +6,9 @@ import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.history.Finding;
 import io.registrar.tck.history.ObservedRegistry;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 
@@ -46,8 +48,13 @@ final class FaultTrial {
    * A result, and how many exchanges the call made.
    *
    * @param why the reason to report if the trial was inconclusive
+   * @param lacking the fault if it happened only in part, and the interference if it ended too late
    */
-  record Passed(Result result, int exchanges, String why) {
+  record Passed(Result result, int exchanges, String why, Set<Object> lacking) {
+    Passed(Result result, int exchanges, String why) {
+      this(result, exchanges, why, Set.of());
+    }
+
     Passed(Result result, int exchanges) {
       this(result, exchanges, "it did not reach its exchange");
     }
@@ -121,6 +128,8 @@ final class FaultTrial {
     // An outage begins at once; otherwise the client learns of its fault only afterwards.
     boolean outage = combination.fault().aftermath == Fate.Aftermath.OUTAGE;
     boolean inOrder = outage || other.endsWithin(script.longestPause());
+    // A call that has given up meanwhile has not seen what the engine forgot.
+    boolean unseen = combination.interference().forgets() && (outage || call.end().isDone());
     injector.resumed.complete(true);
     if (!combination.exchange().equals(Exchange.BETWEEN)) {
       // A call that waits for the network beyond this is late, and its own timing says so.
@@ -157,6 +166,16 @@ final class FaultTrial {
     boolean starved = !asPlanned && load.starvation().isPresent();
     start(script::verify).mustEnd("a call after the fault");
     Result result = injected && proxy.sentErrorIfRequired() ? Result.INJECTED : Result.MISSED;
+    if (result == Result.INJECTED && !starved) {
+      Set<Object> lacking = new HashSet<>();
+      if (injector.lacksItsSecondPart()) {
+        lacking.add(combination.fault());
+      }
+      if (!asPlanned || unseen) {
+        lacking.add(combination.interference());
+      }
+      return new Passed(result, exchanges, "it happened only in part", lacking);
+    }
     return starved && injected
         ? new Passed(Result.STARVED, exchanges, "what was to happen meanwhile did not end in time")
         : new Passed(starved ? Result.STARVED : result, exchanges);

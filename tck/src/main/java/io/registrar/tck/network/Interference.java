@@ -13,6 +13,8 @@ enum Interference {
   RIVAL_COMMITS("another session acquires, and commits the same version"),
   MANY_COMMITS("another session acquires, and commits many times"),
   FORGETS("another session commits, and the engine forgets the earlier versions"),
+  FORGETS_THEN_COMMITS(
+      "another session commits, the engine forgets the earlier versions, and that session commits again"),
   CLOSED("the storage is closed"),
   ENGINE_RESTARTS("the engine is killed and started again"),
   THEN_RIVAL_ACQUIRES("after the call, another acquires"),
@@ -29,13 +31,23 @@ enum Interference {
     return compareTo(THEN_RIVAL_ACQUIRES) >= 0;
   }
 
+  boolean forgets() {
+    return this == FORGETS || this == FORGETS_THEN_COMMITS;
+  }
+
   boolean commits() {
-    return EnumSet.of(HOLDER_COMMITS, RIVAL_COMMITS, MANY_COMMITS, FORGETS, THEN_RIVAL_COMMITS)
+    return EnumSet.of(
+            HOLDER_COMMITS,
+            RIVAL_COMMITS,
+            MANY_COMMITS,
+            FORGETS,
+            FORGETS_THEN_COMMITS,
+            THEN_RIVAL_COMMITS)
         .contains(this);
   }
 
   boolean acquiresDuringTheCall() {
-    return EnumSet.range(RIVAL_ACQUIRES, FORGETS).contains(this);
+    return EnumSet.range(RIVAL_ACQUIRES, FORGETS_THEN_COMMITS).contains(this);
   }
 
   @Override

@@ -47,7 +47,7 @@ record Lanes(ExecutorService threads, Trials trials, Semaphore free) {
     Queue<Combination> alone = new ConcurrentLinkedQueue<>();
     for (Combination it : order) {
       boolean waits = it.fault().cutsOff() || it.state().followsAnUnknownOutcome();
-      (it.interference() == Interference.FORGETS ? alone : waits ? waiting : quick).add(it);
+      (it.interference().forgets() ? alone : waits ? waiting : quick).add(it);
     }
     List<Callable<Boolean>> lanes = new ArrayList<>();
     for (int lane = 0; lane < LANES; lane++) {

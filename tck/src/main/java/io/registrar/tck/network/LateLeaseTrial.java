@@ -39,16 +39,19 @@ record LateLeaseTrial(int request) {
   /** A storage that holds a lock never renews. */
   private static final Duration RENEWS_WITHIN = Duration.ofSeconds(6);
 
-  void play(ProxiedEngine engine, StorageTarget target) throws Exception {
+  /** Returns whether a leader got a late reply; if none did, the trial has shown nothing. */
+  boolean play(ProxiedEngine engine, StorageTarget target) throws Exception {
     ObservedElection election = new ObservedElection(new ObservedRegistry());
     FaultInjector injector = FaultInjector.atRequest(request, Fate.REPLY_WAITS);
     try (FaultProxy replies = new FaultProxy(engine.address(), injector, Optional.empty());
         Storage near = PatientOpen.of(target);
         CutOffLeader far = CutOffLeader.open(engine.at(replies.address()), target)) {
       try {
-        if (request == 0 ? winsLate(election, far) : renewsLate(election, far, injector)) {
+        boolean late = request == 0 ? winsLate(election, far) : renewsLate(election, far, injector);
+        if (late) {
           election.campaign(near, RIVAL, LEASE);
         }
+        return late;
       } finally {
         replies.releaseAll();
       }
@@ -85,13 +88,17 @@ record LateLeaseTrial(int request) {
     return true;
   }
 
-  AssertionError failed(Throwable why) {
+  String condition() {
     String late =
         request == 0
             ? "the replies to its campaign"
             : "the reply to request " + request + " of its term";
+    return "a leader got " + late + " late, and was then cut off";
+  }
+
+  AssertionError failed(Throwable why) {
     return new AssertionError(
-        ("a leader got " + late + " late, and was then cut off")
+        condition()
             + (" (a lease must count from the sending of its request): " + why.getMessage()),
         why);
   }

@@ -26,6 +26,14 @@ public record ProxiedEngine(
     return new ProxiedEngine(other, untouched, address, detour, errors, forgetting);
   }
 
+  /** The registry of the trial with this number. */
+  StorageTarget registry(int number) {
+    String name = target.registry().text();
+    // Keep the end of the name, which is the unique part.
+    String stem = name.substring(Math.max(0, name.length() - 54));
+    return target.named(stem + "-" + number);
+  }
+
   /** The same engine behind a proxy. */
   ProxiedEngine at(InetSocketAddress proxy) {
     return new ProxiedEngine(target, untouched, proxy, detour, errors, forgetting);
@@ -34,6 +42,6 @@ public record ProxiedEngine(
   /** Whether the backend has the hooks that the combination needs. */
   boolean allows(Combination it) {
     return (it.fault().aftermath != Fate.Aftermath.ERROR || errors.isPresent())
-        && (it.interference() != Interference.FORGETS || forgetting.isPresent());
+        && (!it.interference().forgets() || forgetting.isPresent());
   }
 }

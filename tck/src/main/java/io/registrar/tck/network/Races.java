@@ -39,7 +39,7 @@ final class Races {
     boolean alone =
         it.interference() == Interference.NOTHING
             && (fault.aftermath == Fate.Aftermath.ERROR || fault == Fate.REQUEST_LATE);
-    boolean forgotten = fault == Fate.REPLY_LOST && it.interference() == Interference.FORGETS;
+    boolean forgotten = fault == Fate.REPLY_LOST && it.interference().forgets();
     return switch (it.call()) {
       case COMMIT -> besideARival || alone || forgotten;
       case ACQUIRE -> besideARival || alone;

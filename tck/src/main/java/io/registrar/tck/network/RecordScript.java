@@ -205,12 +205,16 @@ final class RecordScript implements TrialScript {
           writers.commitNear(BatchKind.SMALL);
         }
       }
-      case FORGETS -> {
+      case FORGETS, FORGETS_THEN_COMMITS -> {
         writers.leadNear();
         // Replaces the records that the call reads, so that there is something to forget.
         writers.commitNear(call.size());
         Stream.of(feed, bystander).filter(it -> it != null).forEach(ObservedFeed::mayGiveUp);
         stage.forget();
+        if (combination.interference() == Interference.FORGETS_THEN_COMMITS) {
+          // A history that is no longer empty can pass for a complete one.
+          writers.commitNear(BatchKind.SMALL);
+        }
       }
       case CLOSED -> registry.close(stage.far());
       case THEN_GOES_ON -> {
@@ -234,7 +238,7 @@ final class RecordScript implements TrialScript {
     // A session stalled in a commit must not block an acquire (rule 3.4), so wait longer for that
     // acquire. Other calls are allowed to block.
     boolean suspended = call.isACommit() && combination.fault().effect == Fate.Effect.WAITS;
-    boolean slow = interference == Interference.FORGETS || call == SpiCall.OPEN;
+    boolean slow = interference.forgets() || call == SpiCall.OPEN;
     return SHORT_TIMEOUT.multipliedBy(
         suspended && interference.acquiresDuringTheCall() ? 25 : slow ? 4 : 2);
   }

@@ -57,6 +57,14 @@ final class Stage implements AutoCloseable {
             : null;
   }
 
+  /** Starts only the main proxy, with a fault that belongs to no combination. */
+  Stage(ProxiedEngine engine, StorageTarget target, FaultInjector injector) throws IOException {
+    this.engine = engine;
+    this.target = target;
+    proxy = new FaultProxy(engine.address(), injector, engine.errors());
+    doubtProxy = null;
+  }
+
   Storage near() {
     return once(near, target);
   }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Chooses the trials of one test. The required minimum covers every call, state, fault and
@@ -25,6 +26,9 @@ import java.util.function.Function;
 final class TrialPlan {
   /** An exchange is ruled out after this many misses that load does not explain. */
   private static final int MISSES = 2;
+
+  /** An item is left undecided after this many trials in which it happened only in part. */
+  private static final int PARTIAL_TRIES = 4;
 
   /** The test gives up after this many rounds without progress. */
   private static final int MAX_INCONCLUSIVE_ROUNDS = 8;
@@ -53,6 +57,11 @@ final class TrialPlan {
   private final List<Combination> candidates;
 
   private final Set<Object> covered = new HashSet<>();
+
+  /** The covered items that have really happened; the plan has given up on the others. */
+  private final Set<Object> happened = new HashSet<>();
+
+  private final Map<Object, Integer> partial = new HashMap<>();
   private final Set<Combination> done = new HashSet<>();
 
   /** The {@code EXCUSED} trials. Each must be retried, or load could hide a slow storage. */
@@ -101,11 +110,11 @@ final class TrialPlan {
 
   /** A few trials that would cover what the minimum still lacks; none once it is reached. */
   synchronized List<Combination> missingFromMinimum() {
-    if (!notCompleted.isEmpty()) {
-      // An early exchange is hard to miss.
+    if (!notCompleted.isEmpty() || !partial.isEmpty()) {
       candidates.sort(
           Comparator.<Combination, Boolean>comparing(notCompleted::contains)
-              .thenComparing(it -> it.exchange().number())
+              .thenComparing(it -> it.exchange().later())
+              .thenComparing(TrialPlan::likelihoodOfAMiss)
               .thenComparing(it -> it.fault().cutsOff()));
     }
     List<Combination> chosen = new ArrayList<>(failedUnderLoad);
@@ -117,7 +126,9 @@ final class TrialPlan {
     for (int wanted = ITEMS; wanted > 0; wanted--) {
       for (Combination it : candidates) {
         long gained = items(it).stream().filter(item -> !planned.contains(item)).count();
-        if (gained >= wanted && (wanted == 1 || !repeatsASlowItem(it, planned))) {
+        if (gained >= wanted
+            && !done.contains(it)
+            && (wanted == 1 || !repeatsASlowItem(it, planned))) {
           chosen.add(it);
           planned.addAll(items(it));
         }
@@ -161,12 +172,12 @@ final class TrialPlan {
     failedUnderLoad.remove(it);
     if (passed.result() == Result.INJECTED) {
       done.add(it);
-      covered.addAll(items(it));
+      items(it).forEach(item -> cover(item, passed));
       return;
     }
     if (passed.result() == Result.MISSED && it.state() == StartState.CONNECTIONS_CUT) {
       // That state is a fault by itself, and a call may spend all its time on connecting again.
-      covered.add(it.state());
+      cover(it.state(), passed);
     }
     notCompleted.add(it);
     if (passed.result() != Result.STARVED) {
@@ -177,6 +188,33 @@ final class TrialPlan {
             other -> place.equals(callInState(other)) || place.equals(exchangeOf(other)));
       }
     }
+  }
+
+  /**
+   * These calls, and the states, faults and interferences of the plan, that have never happened.
+   */
+  synchronized List<String> undecided(Set<SpiCall> calls) {
+    return Stream.<Object>concat(
+            calls.stream(), shuffled.stream().flatMap(it -> items(it).stream()))
+        .distinct()
+        .filter(item -> !happened.contains(item))
+        .map(Object::toString)
+        .sorted()
+        .toList();
+  }
+
+  private void cover(Object item, Passed passed) {
+    if (!passed.lacking().contains(item)) {
+      happened.add(item);
+      covered.add(item);
+    } else if (partial.merge(item, 1, Integer::sum) >= PARTIAL_TRIES) {
+      covered.add(item);
+    }
+  }
+
+  /** An early exchange is hard to miss, but a second part needs the recovery from a late one. */
+  private static int likelihoodOfAMiss(Combination it) {
+    return it.fault().hasASecondPart() ? it.exchange().fromTheEnd() : it.exchange().number();
   }
 
   /** Describes one inconclusive trial, preferring one that failed under load. */
@@ -199,7 +237,7 @@ final class TrialPlan {
    */
   private static boolean repeatsASlowItem(Combination it, Set<Object> planned) {
     return (it.state() != StartState.USUAL && planned.contains(it.state()))
-        || (it.interference() == Interference.FORGETS && planned.contains(it.interference()));
+        || (it.interference().forgets() && planned.contains(it.interference()));
   }
 
   private static boolean waitsForALease(Combination it) {

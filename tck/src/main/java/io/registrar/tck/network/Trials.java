@@ -30,6 +30,7 @@ final class Trials {
   private final AtomicReference<@Nullable AssertionError> failure = new AtomicReference<>();
   private final Map<BatchKind, DoubtSearch> searches = new ConcurrentHashMap<>();
   private final Set<Boolean> proxyUsed = ConcurrentHashMap.newKeySet();
+  private final Set<LateLeaseTrial> lateLeases = ConcurrentHashMap.newKeySet();
   private final LateTrials late = new LateTrials(this::timeWithoutFault);
 
   Trials(ProxiedEngine engine, long seed, ExecutorService threads) {
@@ -60,8 +61,12 @@ final class Trials {
     for (int tried = 0; tried < LATE_LEASE_TRIES && !haveFailed(); tried++) {
       MachineLoad load = MachineLoad.watch();
       try {
-        trial.play(engine, nextRegistry());
-        return;
+        if (trial.play(engine, nextRegistry())) {
+          lateLeases.add(trial);
+          return;
+        } else if (load.starvation().isEmpty()) {
+          return;
+        }
       } catch (Exception | AssertionError e) {
         // The rule itself judges the load after the last try, so that no failure passes unseen.
         if (load.excuse(e).isEmpty() || tried == LATE_LEASE_TRIES - 1) {
@@ -69,6 +74,11 @@ final class Trials {
         }
       }
     }
+  }
+
+  /** Whether the leader of this trial has got its late reply. */
+  boolean cameAbout(LateLeaseTrial trial) {
+    return lateLeases.contains(trial);
   }
 
   /** Whether trials have passed, and none of them connected to its proxy. */
@@ -148,9 +158,6 @@ final class Trials {
   }
 
   private StorageTarget nextRegistry() {
-    String name = engine.target().registry().text();
-    // Keep the end of the name, which is the unique part.
-    String stem = name.substring(Math.max(0, name.length() - 54));
-    return engine.target().named(stem + "-" + registries.incrementAndGet());
+    return engine.registry(registries.incrementAndGet());
   }
 }

@@ -42,7 +42,10 @@ class FaultInjectorTest {
     assertThat(exchange(overtaken, "b")).containsExactly(Action.LAND_FIRST, Action.PASS);
     FaultInjector twice = armed(1, 1, Fate.TWO_REPLIES_LOST);
     assertThat(exchange(twice, "a")).containsExactly(Action.PASS, Action.INJECT);
+    assertThat(twice.lacksItsSecondPart()).isTrue();
     assertThat(exchange(twice, "b")).containsExactly(Action.PASS, Action.LOSE);
+    assertThat(twice.lacksItsSecondPart()).isFalse();
+    assertThat(overtaken.lacksItsSecondPart()).isFalse();
   }
 
   @Test

@@ -13,9 +13,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class TrialPlanTest {
@@ -40,6 +43,29 @@ class TrialPlanTest {
 
     least.forEach(it -> plan.record(it, new Passed(Result.INJECTED, 3)));
     assertThat(plan.missingFromMinimum()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, Integer.MAX_VALUE})
+  void aFaultThatHappensInPartIsTriedAgainOrReported(int partialTrials) throws Exception {
+    Fate twice = Fate.TWO_REPLIES_LOST;
+    AtomicInteger tried = new AtomicInteger();
+    plan.reachMinimum(
+        trials -> {
+          for (Combination it : trials) {
+            boolean partial = it.fault() == twice && tried.incrementAndGet() <= partialTrials;
+            plan.record(it, new Passed(Result.INJECTED, 3, "", partial ? Set.of(twice) : Set.of()));
+          }
+        });
+    assertThat(tried).hasValueGreaterThan(2);
+    assertThat(plan.undecided(CALLS))
+        .isEqualTo(partialTrials == 2 ? List.of() : List.of(twice.toString()));
+  }
+
+  @Test
+  void aCallWithoutExchangesIsReported() {
+    assertThat(new TrialPlan(List.of(), new Random(1)).undecided(Set.of(SpiCall.RENEWAL)))
+        .containsExactly("the renewal of a lease");
   }
 
   @Test

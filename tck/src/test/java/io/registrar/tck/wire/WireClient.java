@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Requests to one space of a {@link WireServer}, over a pool of connections. Thread-safe. */
-final class WireClient {
+class WireClient {
   private final InetSocketAddress server;
   private final String space;
   private final Queue<Socket> idle = new ConcurrentLinkedQueue<>();
@@ -75,7 +75,7 @@ final class WireClient {
     }
   }
 
-  private Reply ask(WireMessage request, Deadline end) throws IOException {
+  Reply ask(WireMessage request, Deadline end) throws IOException {
     Socket socket = Objects.requireNonNullElseGet(idle.poll(), Socket::new);
     try {
       if (!socket.isConnected()) {

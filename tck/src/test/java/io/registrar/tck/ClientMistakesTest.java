@@ -1,0 +1,132 @@
+package io.registrar.tck;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.tck.wire.ClientMistake;
+import io.registrar.tck.wire.MistakenClientProvider;
+import io.registrar.tck.wire.WireServer;
+import io.registrar.tck.wire.WireStorageProvider;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The mandatory trials find each {@link ClientMistake}. They mostly wait, so they run together. */
+@Tag("full")
+class ClientMistakesTest {
+  private static final String TIMEOUTS = "rule_5_4_aTimeoutBoundsTheWholeCall";
+  private static final String COMMITS = "rule_5_2_aCommitWhoseConnectionIsCutIsToldTruly";
+  private static final String OPENS = "rule_6_4_opensThatFailAtTheNetworkLeakNothing";
+  private static final ThreadLocal<ClientMistake> MISTAKE =
+      ThreadLocal.withInitial(() -> ClientMistake.NONE);
+
+  private static final Map<ClientMistake, Future<List<Throwable>>> BROKEN =
+      new EnumMap<>(ClientMistake.class);
+  private static final List<Future<List<Throwable>>> CORRECT = new ArrayList<>();
+
+  @AutoClose private static WireServer server;
+  @AutoClose private static Workers workers;
+  private static @Nullable String seconds;
+
+  @BeforeAll
+  static void start() throws IOException {
+    server = new WireServer();
+    workers = new Workers();
+    seconds = System.setProperty(ConnectionRules.SECONDS, "0");
+    for (ClientMistake made : ClientMistake.values()) {
+      switch (made) {
+        case NONE -> List.of(COMMITS, OPENS).forEach(test -> CORRECT.add(begin(made, test)));
+        case TRUSTS_A_COMPACTED_LOG -> BROKEN.put(made, begin(made, COMMITS));
+        case REFUSED_OPEN_LEAVES_A_THREAD, CUT_OPEN_LEAVES_A_CONNECTION ->
+            BROKEN.put(made, begin(made, OPENS));
+        default -> BROKEN.put(made, begin(made, TIMEOUTS));
+      }
+    }
+  }
+
+  @AfterAll
+  static void restore() {
+    if (seconds == null) {
+      System.clearProperty(ConnectionRules.SECONDS);
+    } else {
+      System.setProperty(ConnectionRules.SECONDS, seconds);
+    }
+  }
+
+  @Test
+  void aClientWithoutAMistakeIsAccepted() throws Throwable {
+    for (Future<List<Throwable>> run : CORRECT) {
+      assertThat(failuresOf(run)).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TIMES_EACH_STEP, 5.4, open had not;acquire had not;commit had not;a feed's next had not",
+    "TIMES_EACH_ATTEMPT, 5.4, confirm had not;read had not;readHead had not;snapshot's next had not;leader had not",
+    "RESOLVES_WITH_A_NEW_TIMEOUT, 5.4, commit had not;was lost",
+    "TRUSTS_A_COMPACTED_LOG, 5.2, that session commits again;FencedException",
+    "REFUSED_OPEN_LEAVES_A_THREAD, 6.4, grew in each;connector",
+    "CUT_OPEN_LEAVES_A_CONNECTION, 6.4, grew in each;socket"
+  })
+  void aMistakeIsPutDownToItsRule(ClientMistake made, String rule, String words) throws Throwable {
+    List<Throwable> failures = failuresOf(Objects.requireNonNull(BROKEN.get(made)));
+    assertThat(failures).singleElement().isInstanceOf(RuleBroken.class);
+    assertThat(failures.get(0).getMessage())
+        .startsWith("rule " + rule)
+        .contains(words.split(";", -1));
+  }
+
+  private static Future<List<Throwable>> begin(ClientMistake made, String test) {
+    return workers.start(
+        () -> {
+          MISTAKE.set(made);
+          return BrokenStoragesTest.run(Mistaken.class, MistakenClientProvider.class, test);
+        });
+  }
+
+  private static List<Throwable> failuresOf(Future<List<Throwable>> run) throws Throwable {
+    try {
+      return run.get(10, TimeUnit.MINUTES);
+    } catch (ExecutionException e) {
+      throw Objects.requireNonNullElse(e.getCause(), e);
+    }
+  }
+
+  /** The kit's class, run by {@link BrokenStoragesTest#run} alone. */
+  static class Mistaken extends StorageTck {
+    private final ClientMistake mistake = MISTAKE.get();
+
+    @Override
+    protected StorageTarget target(Path directory) {
+      return at(StorageTarget.of(MistakenClientProvider.class, directory), server.address())
+          .with(MistakenClientProvider.MISTAKE.name(), mistake.name());
+    }
+
+    @Override
+    protected Faults faults() {
+      return Faults.none()
+          .withConnection(server.address(), Mistaken::at)
+          .withForgetting(MistakenClientProvider::forget);
+    }
+
+    private static StorageTarget at(StorageTarget target, InetSocketAddress address) {
+      return target.with(WireStorageProvider.PORT.name(), Integer.toString(address.getPort()));
+    }
+  }
+}
