@@ -181,6 +181,8 @@ interface ConnectionRules extends RuleGroup {
           "a client, a pool, a socket or a lock that open() has made before the step that fails")
   default void rule_6_4_opensThatFailAtTheNetworkLeakNothing() throws Exception {
     Faults.Connection connection = underTest().offeredConnection();
+    // The report describes the storage as this process has seen it.
+    underTest().open().close();
     int failed = FailedOpens.leaveNothing(underTest().target(), connection);
     if (failed == 0) {
       throw new NotApplicable("open succeeds without reaching the engine");
