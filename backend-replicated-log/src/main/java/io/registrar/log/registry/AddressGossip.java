@@ -29,10 +29,7 @@ final class AddressGossip {
   /** Larger than any ensemble. A further member frees the entry of the one silent longest. */
   private static final int MAX_MEMBERS = 64;
 
-  /** The first byte of the note. Other kinds of note use lower values. */
-  private static final int KIND = 4;
-
-  /** Decoders of other kinds of note read this as an impossible string length, and reject it. */
+  /** Follows the kind; {@link NoteKind} says why. */
   private static final int INVALID_STRING_LENGTH = 0xFFFF;
 
   private record Master(String address, boolean refuses) {}
@@ -97,8 +94,12 @@ final class AddressGossip {
 
   /** Handles a note from another member of this log. */
   void onNote(MemberId from, Bytes note) {
+    if (!NoteKind.ADDRESSES.matches(note)) {
+      return;
+    }
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(note.toArray()))) {
-      if (in.readUnsignedByte() != KIND || in.readUnsignedShort() != INVALID_STRING_LENGTH) {
+      in.skipNBytes(1);
+      if (in.readUnsignedShort() != INVALID_STRING_LENGTH) {
         return;
       }
       String master = in.readUTF();
@@ -113,7 +114,7 @@ final class AddressGossip {
       heard(from, new Master(master, in.read() == 1));
       addresses.forEach(book::merge);
     } catch (IOException | IllegalArgumentException e) {
-      return; // malformed, or another kind of note
+      return; // malformed
     }
   }
 
@@ -121,7 +122,7 @@ final class AddressGossip {
     Map<MemberId, AddressBook.DatedAddress> announced = book.announcements();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeByte(KIND);
+      out.writeByte(NoteKind.ADDRESSES.code());
       out.writeShort(INVALID_STRING_LENGTH);
       out.writeUTF(ownMaster);
       out.writeShort(announced.size());

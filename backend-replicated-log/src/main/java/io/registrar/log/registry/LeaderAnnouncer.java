@@ -29,10 +29,10 @@ final class LeaderAnnouncer implements AutoCloseable {
   private record Announcement(Candidate candidate, long at) {}
 
   /** Nobody leads. Earlier releases send this for a lapse too. */
-  private static final Bytes RESIGNED = Bytes.of(new byte[] {0});
+  private static final Bytes RESIGNED = Bytes.of(new byte[] {NoteKind.NO_LEADER.code()});
 
   /** Nobody leads, but the leader may return. Earlier releases ignore the second byte. */
-  private static final Bytes LAPSED = Bytes.of(new byte[] {0, 1});
+  private static final Bytes LAPSED = Bytes.of(new byte[] {NoteKind.NO_LEADER.code(), 1});
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -128,11 +128,9 @@ final class LeaderAnnouncer implements AutoCloseable {
 
   /** Handles a note from another member of this log. */
   void onNote(MemberId from, Bytes note) {
-    Optional<Candidate> announced;
-    try {
-      announced = decode(note);
-    } catch (IOException | IllegalArgumentException e) {
-      return; // malformed, or another kind of note
+    Optional<Candidate> announced = decode(note);
+    if (announced.isEmpty() && !NoteKind.NO_LEADER.matches(note)) {
+      return;
     }
     lock.lock();
     try {
@@ -147,11 +145,7 @@ final class LeaderAnnouncer implements AutoCloseable {
 
   /** Whether the note announces a leader. */
   static boolean announcesLeader(Bytes note) {
-    try {
-      return decode(note).isPresent();
-    } catch (IOException | IllegalArgumentException e) {
-      return false; // another kind of note
-    }
+    return decode(note).isPresent();
   }
 
   /** The current leader. Waits a few announcement intervals if none is known. */
@@ -181,7 +175,7 @@ final class LeaderAnnouncer implements AutoCloseable {
   private static byte[] encode(Candidate leader) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeBoolean(true);
+      out.writeByte(NoteKind.LEADER.code());
       out.writeUTF(leader.id());
       out.writeUTF(leader.address());
     } catch (IOException e) {
@@ -190,11 +184,16 @@ final class LeaderAnnouncer implements AutoCloseable {
     return bytes.toByteArray();
   }
 
-  private static Optional<Candidate> decode(Bytes note) throws IOException {
+  /** The leader that the note announces; empty for another kind of note, or a malformed one. */
+  private static Optional<Candidate> decode(Bytes note) {
+    if (!NoteKind.LEADER.matches(note)) {
+      return Optional.empty();
+    }
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(note.toArray()))) {
-      return in.readBoolean()
-          ? Optional.of(new Candidate(in.readUTF(), in.readUTF()))
-          : Optional.empty();
+      in.skipNBytes(1);
+      return Optional.of(new Candidate(in.readUTF(), in.readUTF()));
+    } catch (IOException | IllegalArgumentException malformed) {
+      return Optional.empty();
     }
   }
 

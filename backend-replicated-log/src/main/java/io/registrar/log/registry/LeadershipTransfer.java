@@ -19,10 +19,7 @@ final class LeadershipTransfer {
   /** Long enough for the outgoing leader to commit its queue, and for the next election. */
   private static final long YIELD_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** The first byte of the note. Other kinds of note use other values. */
-  private static final byte KIND = 3;
-
-  /** The kind, two bytes that other decoders reject as a string length, and the member id. */
+  /** The kind, two bytes that {@link NoteKind} explains, and the member id. */
   private static final int LENGTH = 5;
 
   private final MemberId self;
@@ -46,13 +43,14 @@ final class LeadershipTransfer {
 
   /** Announces the successor to all other members. */
   void name(MemberId next) {
-    byte[] note = {KIND, (byte) 0xFF, (byte) 0xFF, (byte) (next.value() >> 8), (byte) next.value()};
+    byte kind = NoteKind.SUCCESSOR.code();
+    byte[] note = {kind, (byte) 0xFF, (byte) 0xFF, (byte) (next.value() >> 8), (byte) next.value()};
     others.get().forEach(member -> send.accept(member, note));
   }
 
   /** Handles a note, and returns whether it designates another member as successor. */
   boolean onNote(Bytes note) {
-    boolean ours = note.size() == LENGTH && note.at(0) == KIND;
+    boolean ours = note.size() == LENGTH && NoteKind.SUCCESSOR.matches(note);
     if (ours) {
       successor = (note.at(3) & 0xFF) << 8 | note.at(4) & 0xFF;
       since = System.nanoTime();

@@ -17,8 +17,8 @@ import java.util.function.BiConsumer;
  * LeaderAnnouncer}) with a note that carries its time. Thread-safe.
  */
 final class PeerClocks {
-  /** Older releases treat these notes as malformed leader announcements and ignore them. */
-  private static final int MARK = 0x02ffff00;
+  /** The start of a note; {@link NoteKind} explains the bytes after the first. */
+  private static final int MARK = NoteKind.CLOCK.code() << 24 | 0xffff00;
 
   private static final int BYTES = Integer.BYTES + Long.BYTES;
 

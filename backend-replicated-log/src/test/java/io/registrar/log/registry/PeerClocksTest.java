@@ -46,7 +46,7 @@ class PeerClocksTest {
   }
 
   @Test
-  void theEarliestCountsAndAnEarlierReleaseIgnoresTheNote() {
+  void theEarliestClockCounts() {
     List<byte[]> sent = new ArrayList<>();
     PeerClocks leader = new PeerClocks(Clock.systemUTC(), (to, note) -> sent.add(note));
     for (int days : List.of(0, -30, 30)) {
@@ -55,9 +55,7 @@ class PeerClocksTest {
       new PeerClocks(its, (to, note) -> answers.add(note)).onNote(LEADER, herald());
       assertThat(answers).hasSize(1);
       Bytes answer = Bytes.of(answers.get(0));
-      assertThat(LeaderAnnouncer.announcesLeader(answer))
-          .as("what an earlier release reads")
-          .isFalse();
+      assertThat(LeaderAnnouncer.announcesLeader(answer)).isFalse();
       leader.onNote(new MemberId(40 + days), answer);
     }
     assertThat(Duration.between(leader.earliest().orElseThrow(), Instant.now()).toDays())
