@@ -1,12 +1,20 @@
 package io.registrar.log.registry;
 
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Sizes the chunks of one snapshot by the commits between them. One entry is in flight at a time,
- * so each chunk takes a round that a commit may have to wait for. Among small commits that round
- * should be short; among large ones, the snapshot must still outpace the log's growth. How long a
- * round takes is no guide: it may be slow because the link is thin. Not thread-safe.
+ * Sizes the chunks of one snapshot. One entry is in flight at a time, so each chunk takes a round
+ * that a commit may have to wait for. A chunk has the larger of two sizes. Not thread-safe.
+ *
+ * <ol>
+ *   <li>Twice the bytes that were committed since the last chunk, so that the snapshot outpaces the
+ *       log's growth.
+ *   <li>The <em>cheap</em> size, at which a chunk's round is hardly longer than a commit's. Between
+ *       distant members a round takes the same time whatever it carries, so a few large chunks
+ *       delay fewer writes than many small ones. Each snapshot begins with the smallest size,
+ *       because a link may have become thin since the last.
+ * </ol>
  */
 final class ChunkSizes implements LongSupplier {
   static final int MIN_BYTES = 32 << 10;
@@ -14,11 +22,28 @@ final class ChunkSizes implements LongSupplier {
   /** With one more value of the largest size, a chunk still fits into an entry. */
   static final int MAX_BYTES = 1 << 20;
 
+  /** A link may turn thin at any time, and heartbeats must then share it with such a chunk. */
+  static final int MAX_CHEAP_BYTES = 256 << 10;
+
+  /** A member that keeps up may leave this much unacknowledged, besides the last chunk. */
+  static final int USUAL_BACKLOG_BYTES = 64 << 10;
+
   private static final int FACTOR = 2;
+
+  /**
+   * What was seen of one chunk.
+   *
+   * @param nanos how long its round took
+   * @param commitNanos the shortest round of a recent commit; 0 if there was no commit
+   * @param backlog afterwards, the most bytes under way to any voter; empty if heartbeats cannot
+   *     overtake entries on the way to some voter
+   */
+  record Round(long nanos, long commitNanos, OptionalLong backlog) {}
 
   private final LongSupplier committed;
   private long before;
   private long since;
+  private int cheap = MIN_BYTES;
 
   /**
    * @param committed a count of bytes that grows with each commit
@@ -26,6 +51,24 @@ final class ChunkSizes implements LongSupplier {
   ChunkSizes(LongSupplier committed) {
     this.committed = committed;
     this.before = committed.getAsLong();
+  }
+
+  /**
+   * The cheap size for the next chunk. The round shows only the links of the fastest majority, so
+   * the backlog speaks for the other voters.
+   */
+  static int cheapAfter(int cheap, Round round) {
+    if (round.backlog().orElse(Long.MAX_VALUE) > cheap + USUAL_BACKLOG_BYTES) {
+      return MIN_BYTES;
+    }
+    return round.nanos() < round.commitNanos() + round.commitNanos() / 2
+        ? Math.min(MAX_CHEAP_BYTES, 2 * cheap)
+        : Math.max(MIN_BYTES, cheap / 2);
+  }
+
+  /** Call this after each chunk, and just before the next is sized. */
+  void saw(Round round) {
+    cheap = cheapAfter(cheap, round);
   }
 
   /**
@@ -43,6 +86,6 @@ final class ChunkSizes implements LongSupplier {
     long now = committed.getAsLong();
     since = now - before;
     before = now;
-    return Math.max(MIN_BYTES, Math.min(MAX_BYTES, FACTOR * since));
+    return Math.max(cheap, Math.min(MAX_BYTES, FACTOR * since));
   }
 }

@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,21 +106,29 @@ final class LogCompactor implements AutoCloseable {
     long session = base.epoch();
     ChunkSizes sizes = new ChunkSizes(stateMachine::tailBytes);
     Iterator<Bytes> chunks = capture.get().state().chunks(sizes);
+    CommitRounds rounds = stateMachine.rounds();
+    // The shortest counts, because a commit that has waited for a chunk took more than one round.
+    long commitNanos = rounds.lastNanos();
     int written = 0;
     while (chunks.hasNext()) {
       long began = System.nanoTime();
-
-      if (!mayWrite(session) || !succeeds(log.appendChunk(base, written, chunks.next()))) {
+      Bytes chunk = chunks.next();
+      LongUnaryOperator round = rounds.timeEntry(System.nanoTime());
+      if (!mayWrite(session) || !succeeds(log.appendChunk(base, written, chunk))) {
         LOG.info("abandoned the snapshot at position {}", base.begin().value());
         return;
       }
+      long chunkNanos = round.applyAsLong(System.nanoTime());
       written++;
       if (sizes.shouldYield()) {
         letTwoCommitsPass(2 * (System.nanoTime() - began));
       }
+      commitNanos = Math.min(commitNanos, rounds.lastNanos());
+      sizes.saw(new ChunkSizes.Round(chunkNanos, commitNanos, log.backlogOfVoters()));
     }
     if (succeeds(log.truncate(base, written))) {
       LOG.info("truncated the log below position {}", base.begin().value());
+      LOG.debug("the snapshot has {} chunks", written);
     }
   }
 

@@ -130,6 +130,11 @@ public final class RunningMember implements LogMember {
   }
 
   @Override
+  public OptionalLong backlogOfVoters() {
+    return node.backlogOfVoters();
+  }
+
+  @Override
   public List<String> warnings() {
     return node.warnings();
   }

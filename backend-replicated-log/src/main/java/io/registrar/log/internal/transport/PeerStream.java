@@ -172,6 +172,10 @@ final class PeerStream {
     return waitingBytes;
   }
 
+  long bytesUnacknowledged() {
+    return connection.unacknowledged();
+  }
+
   /** The reason, if this side has closed the stream. */
   synchronized Optional<String> ending() {
     return ending;
