@@ -61,9 +61,12 @@ final class ChunkSizes implements LongSupplier {
     if (round.backlog().orElse(Long.MAX_VALUE) > cheap + USUAL_BACKLOG_BYTES) {
       return MIN_BYTES;
     }
-    return round.nanos() < round.commitNanos() + round.commitNanos() / 2
-        ? Math.min(MAX_CHEAP_BYTES, 2 * cheap)
-        : Math.max(MIN_BYTES, cheap / 2);
+    long limit = round.commitNanos() + round.commitNanos() / 2;
+    if (round.nanos() < limit) {
+      return Math.min(MAX_CHEAP_BYTES, 2 * cheap);
+    }
+    // On a link that has turned thin, each further halving would delay the writes once more.
+    return round.nanos() < 2 * limit ? Math.max(MIN_BYTES, cheap / 2) : MIN_BYTES;
   }
 
   /** Call this after each chunk, and just before the next is sized. */

@@ -54,7 +54,8 @@ class ChunkSizesTest {
 
   @Test
   void aChunkShrinksWhenTheLinkTurnsThin() {
-    assertThat(ChunkSizes.cheapAfter(256 << 10, round(256 << 10, 20, 8))).isEqualTo(128 << 10);
+    assertThat(ChunkSizes.cheapAfter(256 << 10, round(256 << 10, 20, 100))).isEqualTo(128 << 10);
+    assertThat(ChunkSizes.cheapAfter(256 << 10, round(256 << 10, 20, 8))).isEqualTo(32 << 10);
   }
 
   @Test
