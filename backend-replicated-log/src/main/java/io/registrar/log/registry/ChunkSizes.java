@@ -4,16 +4,15 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Sizes the chunks of one snapshot. One entry is in flight at a time, so each chunk takes a round
- * that a commit may have to wait for. A chunk has the larger of two sizes. Not thread-safe.
+ * Sizes the chunks of snapshots. One entry is in flight at a time, so each chunk takes a round that
+ * a commit may have to wait for. A chunk has the larger of two sizes. Not thread-safe.
  *
  * <ol>
  *   <li>Twice the bytes that were committed since the last chunk, so that the snapshot outpaces the
  *       log's growth.
- *   <li>The <em>cheap</em> size, at which a chunk's round is hardly longer than a commit's. Between
- *       distant members a round takes the same time whatever it carries, so a few large chunks
- *       delay fewer writes than many small ones. Each snapshot begins with the smallest size,
- *       because a link may have become thin since the last.
+ *   <li>The {@link Cheap} size, at which a chunk's round is hardly longer than a commit's. Between
+ *       distant members a round takes about the same time whatever it carries, so a few large
+ *       chunks delay fewer writes than many small ones.
  * </ol>
  */
 final class ChunkSizes implements LongSupplier {
@@ -28,6 +27,8 @@ final class ChunkSizes implements LongSupplier {
   /** A member that keeps up may leave this much unacknowledged, besides the last chunk. */
   static final int USUAL_BACKLOG_BYTES = 64 << 10;
 
+  private static final int FIRST_HOLD = 8;
+  private static final int LONGEST_HOLD = 512;
   private static final int FACTOR = 2;
 
   /**
@@ -40,38 +41,78 @@ final class ChunkSizes implements LongSupplier {
    */
   record Round(long nanos, long commitNanos, OptionalLong backlog) {}
 
+  /**
+   * The cheap size doubles after each cheap round, and shrinks after two slow ones in a row. A
+   * single slow round is usually a garbage collection.
+   *
+   * <p>TCP's congestion window often allows one size but not its double, and each attempt at the
+   * double then costs further rounds. So a size that has failed is tried again only after a hold.
+   * Each failure makes the next hold four times as long, until the largest size has been cheap.
+   *
+   * @param slowRounds how many slow rounds in a row this size has had
+   * @param failed the size that has failed last
+   * @param hold how many more chunks must stay below that size
+   * @param nextHold the hold after the next failure
+   */
+  record Cheap(int bytes, int slowRounds, int failed, int hold, int nextHold) {
+    static final Cheap FIRST = new Cheap(MIN_BYTES, 0, 0, 0, FIRST_HOLD);
+
+    /** The state after a chunk of the given size, which is at least the cheap one. */
+    Cheap after(long size, Round round) {
+      // A round shows only the fastest majority, so the backlog speaks for the other voters.
+      if (round.backlog().orElse(Long.MAX_VALUE) > size + USUAL_BACKLOG_BYTES) {
+        return shrunkTo(MIN_BYTES);
+      }
+      long limit = round.commitNanos() + round.commitNanos() / 2;
+      if (round.nanos() < limit) {
+        return grown();
+      }
+      if (size > bytes) {
+        return this; // the commits asked for a larger chunk, which says nothing about this size
+      }
+      if (round.nanos() >= 2 * limit) { // the link may have turned thin, and writes are waiting
+        return shrunkTo(MIN_BYTES);
+      }
+      return slowRounds == 0 ? new Cheap(bytes, 1, failed, hold, nextHold) : shrunkTo(bytes / 2);
+    }
+
+    private Cheap grown() {
+      if (bytes == MAX_CHEAP_BYTES) {
+        return new Cheap(bytes, 0, 0, 0, FIRST_HOLD);
+      }
+      boolean held = hold > 0 && 2 * bytes >= failed;
+      return new Cheap(held ? bytes : 2 * bytes, 0, failed, Math.max(0, hold - 1), nextHold);
+    }
+
+    private Cheap shrunkTo(int smaller) {
+      return bytes == MIN_BYTES
+          ? this
+          : new Cheap(smaller, 0, bytes, nextHold, Math.min(LONGEST_HOLD, 4 * nextHold));
+    }
+  }
+
   private final LongSupplier committed;
   private long before;
   private long since;
-  private int cheap = MIN_BYTES;
+  private Cheap cheap = Cheap.FIRST;
 
   /**
    * @param committed a count of bytes that grows with each commit
    */
   ChunkSizes(LongSupplier committed) {
     this.committed = committed;
-    this.before = committed.getAsLong();
   }
 
-  /**
-   * The cheap size for the next chunk. The round shows only the links of the fastest majority, so
-   * the backlog speaks for the other voters.
-   */
-  static int cheapAfter(int cheap, Round round) {
-    if (round.backlog().orElse(Long.MAX_VALUE) > cheap + USUAL_BACKLOG_BYTES) {
-      return MIN_BYTES;
-    }
-    long limit = round.commitNanos() + round.commitNanos() / 2;
-    if (round.nanos() < limit) {
-      return Math.min(MAX_CHEAP_BYTES, 2 * cheap);
-    }
-    // On a link that has turned thin, each further halving would delay the writes once more.
-    return round.nanos() < 2 * limit ? Math.max(MIN_BYTES, cheap / 2) : MIN_BYTES;
+  /** Each snapshot begins with the smallest size, because a link may have turned thin. */
+  void beginSnapshot() {
+    before = committed.getAsLong();
+    since = 0;
+    cheap = new Cheap(MIN_BYTES, 0, cheap.failed(), cheap.hold(), cheap.nextHold());
   }
 
   /** Call this after each chunk, and just before the next is sized. */
   void saw(Round round) {
-    cheap = cheapAfter(cheap, round);
+    cheap = cheap.after(size(), round);
   }
 
   /**
@@ -89,6 +130,10 @@ final class ChunkSizes implements LongSupplier {
     long now = committed.getAsLong();
     since = now - before;
     before = now;
-    return Math.max(cheap, Math.min(MAX_BYTES, FACTOR * since));
+    return size();
+  }
+
+  private long size() {
+    return Math.max(cheap.bytes(), Math.min(MAX_BYTES, FACTOR * since));
   }
 }

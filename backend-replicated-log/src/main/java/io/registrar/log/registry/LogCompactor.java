@@ -47,6 +47,7 @@ final class LogCompactor implements AutoCloseable {
 
   private final LogMember log;
   private final RegistryStateMachine stateMachine;
+  private final ChunkSizes sizes;
   private final Thread thread;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile long epoch;
@@ -54,6 +55,7 @@ final class LogCompactor implements AutoCloseable {
   LogCompactor(LogMember log, RegistryStateMachine stateMachine) {
     this.log = log;
     this.stateMachine = stateMachine;
+    this.sizes = new ChunkSizes(stateMachine::tailBytes);
     this.thread = Daemons.unstarted("log-snapshots", this::run);
     thread.start();
   }
@@ -104,7 +106,7 @@ final class LogCompactor implements AutoCloseable {
     }
     LogBase base = capture.get().base();
     long session = base.epoch();
-    ChunkSizes sizes = new ChunkSizes(stateMachine::tailBytes);
+    sizes.beginSnapshot();
     Iterator<Bytes> chunks = capture.get().state().chunks(sizes);
     CommitRounds rounds = stateMachine.rounds();
     // The shortest counts, because a commit that has waited for a chunk took more than one round.
@@ -124,11 +126,12 @@ final class LogCompactor implements AutoCloseable {
         letTwoCommitsPass(2 * (System.nanoTime() - began));
       }
       commitNanos = Math.min(commitNanos, rounds.lastNanos());
-      sizes.saw(new ChunkSizes.Round(chunkNanos, commitNanos, log.backlogOfVoters()));
+      ChunkSizes.Round seen = new ChunkSizes.Round(chunkNanos, commitNanos, log.backlogOfVoters());
+      LOG.debug("chunk {} of the snapshot has {} bytes: {}", written, chunk.size(), seen);
+      sizes.saw(seen);
     }
     if (succeeds(log.truncate(base, written))) {
       LOG.info("truncated the log below position {}", base.begin().value());
-      LOG.debug("the snapshot has {} chunks", written);
     }
   }
 
