@@ -895,7 +895,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds etcd and SOFAJRaft to bin/benchmark. No other build downloads their libraries. -->
+      <!-- Adds Aeron Cluster, SOFAJRaft and etcd to bin/benchmark. No other build downloads their libraries. -->
       <id>peers</id>
       <modules>
         <module>benchmarks/peers</module>

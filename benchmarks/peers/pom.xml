@@ -12,7 +12,7 @@
 
   <artifactId>benchmark-peers</artifactId>
   <name>Registrar: benchmarks of peers</name>
-  <description>The same workload for etcd and SOFAJRaft. Built only with -Ppeers.</description>
+  <description>The same workload for etcd, SOFAJRaft and Aeron Cluster. Built only with -Ppeers.</description>
 
   <properties>
     <module.name>io.registrar.benchmark.peer</module.name>
@@ -44,6 +44,11 @@
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
       <version>1.3.15</version>
+    </dependency>
+    <dependency>
+      <groupId>io.aeron</groupId>
+      <artifactId>aeron-all</artifactId>
+      <version>1.49.3</version>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

@@ -15,6 +15,7 @@ final class RateChart {
   private static final List<Bar> BARS =
       List.of(
           new Bar("log3", "Registrar", "#1f5fc4"),
+          new Bar("aeron", "Aeron Cluster", "#4b525b"),
           new Bar("jraft", "SOFAJRaft", "#7d8590"),
           new Bar("etcd", "etcd, over gRPC", "#b7bec7"));
   private static final int LONGEST_BAR = 500;

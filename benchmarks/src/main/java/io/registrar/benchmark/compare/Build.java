@@ -24,7 +24,7 @@ public record Build(Path checkout) {
     URL jar = Sides.class.getProtectionDomain().getCodeSource().getLocation();
     Path benchmark = Path.of(URI.create(jar.toString()));
     String classPath = benchmark + File.pathSeparator + libraries().resolve("*");
-    return new Side(name, checkout, classPath, Sides.class.getName(), scenario);
+    return new Side(name, checkout, classPath, List.of(), Sides.class.getName(), scenario);
   }
 
   /** Old jars would show that a change costs nothing, whatever it costs. */

@@ -97,7 +97,7 @@ public final class BenchmarkOptions {
       paramLabel = "MS",
       description =
           "What a round trip between the members of the log, and of SOFAJRaft, takes longer; with"
-              + " --against, on both sides. Clients, etcd and other storages are not delayed.")
+              + " --against, on both sides. Clients, other peers and other storages are not delayed.")
   public double roundTripMillis;
 
   @Option(names = "--starts", description = "Process starts of which the median is taken.")
@@ -107,7 +107,7 @@ public final class BenchmarkOptions {
       names = "--timeout_seconds",
       description =
           "Limit for one scenario, or for one round of a comparison, on top of --disk_seconds.")
-  public int timeoutSeconds = 400;
+  public int timeoutSeconds = 600;
 
   @Option(names = "--directory", description = "A directory on the disk to measure.")
   public Path directory = Path.of(System.getProperty("java.io.tmpdir"));

@@ -30,6 +30,7 @@ record RunningSide(Side side, Path directory, Subprocess callers) {
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + ANSWERS + ">&1 >&2", "sh"));
     command.addAll(Subprocess.javaCommand(side.classPath()));
+    command.addAll(side.jvmOptions());
     Collections.addAll(
         command,
         "-Dbenchmark.checkout=" + side.checkout(),

@@ -1,6 +1,7 @@
 package io.registrar.benchmark.turns;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * How to start one of the systems that take turns.
@@ -10,4 +11,10 @@ import java.nio.file.Path;
  * @param main runs the {@code scenario}, which starts the system and hands it to {@link
  *     ComparedWork}
  */
-public record Side(String name, Path checkout, String classPath, String main, String scenario) {}
+public record Side(
+    String name,
+    Path checkout,
+    String classPath,
+    List<String> jvmOptions,
+    String main,
+    String scenario) {}

@@ -30,6 +30,7 @@ public final class PeerScenarios {
             Map.entry(
                 Comparison.ETCD_SCENARIO, trial -> Row.HTTP.run(trial, side(Row.OTHER, "etcd"))),
             Map.entry("side-etcd", trial -> ComparedWork.of(EtcdScenario.start(trial)).serve()),
+            Map.entry("side-aeron", trial -> AeronCallers.start(trial).serve()),
             Map.entry("side-jraft", PeerScenarios::serveJraft)),
         arguments);
   }
@@ -40,9 +41,12 @@ public final class PeerScenarios {
     List<Side> sides = new ArrayList<>();
     sides.add(new Build(Trial.checkout()).side("log3", "log"));
     sides.add(side("jraft", "jraft"));
-    // etcd syncs without the C library, so a slow disk would not reach it. Nor does a distance.
-    if (System.getenv("LD_PRELOAD") == null && options.roundTripMillis == 0) {
-      sides.add(side("etcd", "etcd"));
+    if (options.roundTripMillis == 0) { // a distance would delay neither of these
+      sides.add(side("aeron", "aeron", AeronCallers.JVM_OPTIONS));
+      // etcd syncs without the C library, so a slow disk would not reach it.
+      if (System.getenv("LD_PRELOAD") == null) {
+        sides.add(side("etcd", "etcd"));
+      }
     }
     double warmUp = 2 * options.warmUpSeconds;
     new Turns(List.of(64, 1000), options.records, 1, CHART_BLOCKS, options.seconds, warmUp)
@@ -55,8 +59,17 @@ public final class PeerScenarios {
   }
 
   private static Side side(String name, String peer) {
+    return side(name, peer, List.of());
+  }
+
+  private static Side side(String name, String peer, List<String> jvmOptions) {
     String classPath = System.getProperty("java.class.path");
     return new Side(
-        name, Trial.checkout(), classPath, PeerScenarios.class.getName(), "side-" + peer);
+        name,
+        Trial.checkout(),
+        classPath,
+        jvmOptions,
+        PeerScenarios.class.getName(),
+        "side-" + peer);
   }
 }
