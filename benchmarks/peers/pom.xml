@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>io.registrar.benchmark.peer</module.name>
+    <!-- It has no tests, and the test runner would fail for lack of JUnit 5. -->
+    <skipTests>true</skipTests>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
