@@ -25,11 +25,11 @@ public interface Ages {
    */
   Instant oldBefore(Duration kept);
 
-  /** How far the local clock is ahead of the reference clock; empty if there is none. */
+  /** How far the local clock is ahead of the second clock; empty if there is none. */
   Optional<Duration> ahead();
 
   /**
-   * Sets the reference time on behalf of an operator. It overrides any other reference clock.
+   * Sets the reference time on behalf of an operator. It overrides any other second clock.
    *
    * @param now the time according to another machine's clock
    * @throws IllegalArgumentException if it is not in the years 0 to 9999

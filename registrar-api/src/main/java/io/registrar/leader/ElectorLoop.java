@@ -196,7 +196,7 @@ final class ElectorLoop {
     } catch (InterruptedException e) {
       LOG.debug("standing down", e);
     } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
-      end = TermEnd.UNEXPLAINED;
+      end = TermEnd.UNEXPLAINED; // the fallback if the next line runs out of memory
       end = TermEnd.fault("in the elector", e);
       LOG.error("unexpected failure in the elector", e);
     } finally {

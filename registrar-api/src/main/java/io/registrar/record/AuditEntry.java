@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * same commit.
  *
  * @param sequence its number, from 1, without gaps
- * @param at when, by the leader's clock, or its reference clock if that was later
+ * @param at when, by the leader's clock, or its second clock if that was later
  * @param principal who asked for it
  * @param action what was done, such as {@code agent removed}
  * @param subjectKind the kind of the affected records

@@ -96,7 +96,9 @@ final class BatchFiller {
       if (pending.operations() > 0) {
         room = pending.moveFirst(next, clock, slot);
       } else if (inFlight.taken().size() < LARGE) {
-        room = false; // it has ended early to be answered soon, and a newcomer may be slow too
+        // The batch in flight was cut short because its operations are slow. Another operation
+        // could delay its answers.
+        room = false;
       } else if (!pending.dequeueOperation(inFlight.taken().size() + next.taken().size())) {
         commit.pause();
       }

@@ -52,7 +52,7 @@ public final class ClockReader {
     try {
       storage.clockElsewhere(timeout).ifPresent(clocks::read);
     } catch (StorageException | RuntimeException e) {
-      LOG.debug("cannot read the reference clock from the storage", e);
+      LOG.debug("cannot read the second clock from the storage", e);
     }
   }
 

@@ -71,7 +71,7 @@ record TimeEvidence(
     return new Cutoff(Millis.shift(wall, kept.negated()), Bound.WALL_CLOCK);
   }
 
-  /** The same holds for the reference clock, if that is the one that is right. */
+  /** The same holds for the second clock, if that is the one that is right. */
   private Cutoff byReferenceClock(Duration kept) {
     Instant time = reference.orElseThrow().time();
     return new Cutoff(Millis.shift(time, kept.negated()), Bound.REFERENCE_CLOCK);

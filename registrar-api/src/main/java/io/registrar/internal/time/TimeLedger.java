@@ -88,7 +88,7 @@ public record TimeLedger(
     return new TimeLedger(next, all, 0, ledMillis);
   }
 
-  /** Whether it was saved before its term had a reference clock. */
+  /** Whether it was saved before its term had a second clock. */
   boolean endsUnchecked() {
     return stretches.get(stretches.size() - 1).trust() == Trust.UNCHECKED;
   }

@@ -15,14 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gathers one term's {@link TimeEvidence}, and stamps by the later of the local clock and a
- * reference clock. Either may be stepped at any time, so readings are extrapolated with the local
- * monotonic clock.
+ * Gathers one term's {@link TimeEvidence}, and stamps by the later of the local clock and a second
+ * clock. Either may be stepped at any time, so readings are extrapolated with the local monotonic
+ * clock.
  */
 public final class TwoClocks implements Ages {
   private static final Logger LOG = LoggerFactory.getLogger(TwoClocks.class);
 
-  /** A smaller skew may just be the round trip to the reference clock. */
+  /** A smaller skew may just be the round trip to the second clock. */
   private static final Duration MIN_LOGGED_SKEW = Duration.ofMinutes(1);
 
   private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
@@ -38,7 +38,7 @@ public final class TwoClocks implements Ages {
 
   /**
    * The time that an operator last confirmed; null if none has. It replaces the storage's reading
-   * as the reference clock.
+   * as the second clock.
    */
   private volatile @Nullable Reading operatorReading;
 

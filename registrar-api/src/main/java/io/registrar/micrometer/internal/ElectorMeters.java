@@ -127,7 +127,7 @@ public final class ElectorMeters {
         now -> now.ages().ahead().isPresent() ? 2 : 1);
     leading(
         "registrar.clock_ahead_ms",
-        "How far the leader's clock is ahead of the reference clock; 0 without one.",
+        "How far the leader's clock is ahead of the second clock; 0 without one.",
         now -> now.ages().ahead().orElse(Duration.ZERO).toMillis());
   }
 

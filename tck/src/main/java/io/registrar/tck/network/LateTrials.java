@@ -24,7 +24,10 @@ final class LateTrials {
     this.control = control;
   }
 
-  /** Judges one more failure. The finding has no cause, so that load does not excuse it again. */
+  /**
+   * Judges one more failure. The finding omits the exception, so that the hang is not blamed on a
+   * busy machine.
+   */
   Optional<Finding> provenHang(Combination it, Throwable failure) {
     Combination healthy = withoutFault(it);
     Optional<CallTime> late =

@@ -18,8 +18,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Serves {@code /clock}: the leader's time and its offset from a reference clock. If there is no
- * reference clock, an operator can confirm the time here.
+ * Serves {@code /clock}: the leader's time and its offset from a second clock. If there is no
+ * second clock, an operator can confirm the time here.
  */
 record ClockResource(Leader leader, Changes changes) implements Resource {
   // What Ages.confirm accepts; checked first, so that the history notes no refused time.
