@@ -54,7 +54,7 @@
  *
  * <pre>
  * removable = max(last renewal + R + max(4 s, 16 W), last takeover or end of a stall + G)
- * gone      = removable + D + N (1 s + 3 D)
+ * gone      = removable + D + N (1 s + 3 D) + L
  * </pre>
  *
  * <p>W is the longest wait in the queue that step 5 has not forgotten, or 0 if that is at most T/4.
@@ -81,6 +81,9 @@
  *       the pause, D for a round that began in the pause and so removes nothing, the second between
  *       rounds, and D for itself. Each such round serves every kind, and takes the oldest leases
  *       first.
+ *   <li><b>A wait or failure that is too short for a stall</b> can still hold up the rounds. L is
+ *       the time that they lose after {@code removable}: the time by which a paused process begins
+ *       a round late, and up to 1 s + D for each round whose commit fails.
  * </ol>
  *
  * <p>So on a leader that is not busy, a lease is gone about 5 s after its retention at the latest.

@@ -254,15 +254,24 @@ final class ExpirySimulation {
         if (putsAgain && random.nextBoolean()) {
           time.after(0, () -> clients.putAgain(writer));
         }
-        long roundBegun = time.now();
-        var dead = oracle.deadLeases();
-        library.round();
-        deadline.roundTook(time.now() - roundBegun);
-        // A leader that is killed or stalled at its end cannot save how old its leases are.
-        deadline.requireMet(
-            dead.stream().filter(it -> it.term() > lastUnsavedTerm).toList(), led());
+        deadline.roundsLost(time.now() - next, led());
+        runRound(library);
       }
     }
+  }
+
+  private void runRound(TermUnderTest library) {
+    long roundBegun = time.now();
+    int failedBefore = writer.failedCommits();
+    var dead = oracle.deadLeases();
+    library.round();
+    long took = time.now() - roundBegun;
+    deadline.roundTook(took);
+    if (writer.failedCommits() > failedBefore) {
+      deadline.roundsLost(1_000 + took, led());
+    }
+    // A leader that is killed or stalled at its end cannot save how old its leases are.
+    deadline.requireMet(dead.stream().filter(it -> it.term() > lastUnsavedTerm).toList(), led());
   }
 
   /** A release that measures no time leads, stamps by its wall clock, and removes nothing. */

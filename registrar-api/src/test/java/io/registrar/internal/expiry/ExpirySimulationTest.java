@@ -91,23 +91,28 @@ class ExpirySimulationTest {
 
   @Test
   void hiccupsKeepNoDeadWorker() {
-    forEachSeed(
-        30,
-        random -> {
-          ExpirySimulation world = simulation(random, With.WORKERS, With.HICCUPS);
-          long grace = world.workers.type.grace().toMillis();
-          LongUnaryOperator allowed = kept -> Math.max(kept, grace) + 10_000;
-          Runnable check =
-              () ->
-                  world.oracle.requireGone(
-                      "rule 6", SimulatedWorkers.KIND, 0, world.led(), allowed);
-          world.lead(new Term(90_000, pick(random, RIGHT), End.KILLED, 5, 0, check));
-        });
+    forEachSeed(30, ExpirySimulationTest::withHiccups);
+  }
+
+  /** In this history, the commit of the first round after the grace fails. */
+  @Test
+  void aFailedCommitDelaysTheRemovalByOneRound() {
+    withHiccups(Seeds.random(398));
+  }
+
+  private static void withHiccups(Random random) {
+    ExpirySimulation world = simulation(random, With.WORKERS, With.HICCUPS);
+    long grace = world.workers.type.grace().toMillis();
+    LongUnaryOperator allowed = kept -> Math.max(kept, grace) + 10_000;
+    Runnable check =
+        () -> world.oracle.requireGone("rule 6", SimulatedWorkers.KIND, 0, world.led(), allowed);
+    world.lead(new Term(90_000, pick(random, RIGHT), End.KILLED, 5, 0, check));
   }
 
   @Test
   void aBacklogOfRemovalsTakesNoLivingLeaseAndKeepsNoDeadOne() {
-    withBacklog(55_000, With.SHARED_THREADS, With.MASS_DEATH);
+    // Up to 1,000 removals take 20 ms each, and two seconds may follow each second of that work.
+    withBacklog(70_000, With.SHARED_THREADS, With.MASS_DEATH);
   }
 
   @Test

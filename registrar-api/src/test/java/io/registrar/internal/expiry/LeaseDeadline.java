@@ -1,6 +1,8 @@
 package io.registrar.internal.expiry;
 
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * The latest time at which a dead worker's lease goes, as this package's Javadoc derives it. Its
@@ -11,6 +13,10 @@ final class LeaseDeadline {
   private final long grace;
   private final long threshold;
   private final long leasesPerRound;
+
+  /** The time that the rounds have lost to stalls, by the moment at which each loss ended. */
+  private final NavigableMap<Long, Long> lost = new TreeMap<>();
+
   private long graceBegun;
   private long longestWait;
   private long quietFrom;
@@ -39,6 +45,12 @@ final class LeaseDeadline {
     longestRound = Math.max(longestRound, millis);
   }
 
+  void roundsLost(long millis, long until) {
+    if (millis > 0) {
+      lost.merge(until, millis, Long::sum);
+    }
+  }
+
   void requireMet(List<ExpiryOracle.Write> dead, long led) {
     mostDead = dead.isEmpty() ? 0 : Math.max(mostDead, dead.size());
     for (ExpiryOracle.Write renewal : dead) {
@@ -54,6 +66,7 @@ final class LeaseDeadline {
     long extended = Math.min(due + 16 * longestWait, quietFrom);
     long removable = Math.max(Math.max(due + 4_000, extended), graceBegun + grace);
     long rounds = (mostDead + leasesPerRound - 1) / leasesPerRound;
-    return removable + longestRound + rounds * (1_000 + 3 * longestRound);
+    long lostSince = lost.tailMap(removable).values().stream().mapToLong(it -> it).sum();
+    return removable + longestRound + rounds * (1_000 + 3 * longestRound) + lostSince;
   }
 }

@@ -22,7 +22,7 @@ final class Seeds {
     for (long seed = FIRST; seed < FIRST + count; seed++) {
       LIBRARY.setLevel(Level.ERROR);
       try {
-        history.accept(new Random(new Random(seed).nextLong()));
+        history.accept(random(seed));
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError(
             "-Dexpiry.count=1 -Dexpiry.seed=" + seed + ": " + e.getMessage(), e);
@@ -30,6 +30,10 @@ final class Seeds {
         LIBRARY.setLevel(null);
       }
     }
+  }
+
+  static Random random(long seed) {
+    return new Random(new Random(seed).nextLong());
   }
 
   static <T> T pick(Random random, List<T> choices) {

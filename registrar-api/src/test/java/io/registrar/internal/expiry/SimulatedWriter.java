@@ -38,6 +38,7 @@ final class SimulatedWriter {
   private long failingUntil;
   private long fullUntil;
   private long spent;
+  private int failedCommits;
   private LongConsumer onWait = millis -> {};
   private boolean ended;
 
@@ -144,6 +145,10 @@ final class SimulatedWriter {
     onWait = listener;
   }
 
+  int failedCommits() {
+    return failedCommits;
+  }
+
   boolean isIdle() {
     return unanswered.isEmpty();
   }
@@ -207,6 +212,7 @@ final class SimulatedWriter {
     boolean fails = writes && time.now() < failingUntil;
     if (fails) {
       inFlight = null;
+      failedCommits++;
       stalls.ifPresent(Stalls::failed);
     } else {
       inFlight.run();
