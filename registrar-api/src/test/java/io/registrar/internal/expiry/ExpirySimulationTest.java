@@ -1,6 +1,7 @@
 package io.registrar.internal.expiry;
 
 import static io.registrar.internal.expiry.Seeds.forEachSeed;
+import static io.registrar.internal.expiry.Seeds.forSeed;
 import static io.registrar.internal.expiry.Seeds.pick;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,7 +98,7 @@ class ExpirySimulationTest {
   /** In this history, the commit of the first round after the grace fails. */
   @Test
   void aFailedCommitDelaysTheRemovalByOneRound() {
-    withHiccups(Seeds.random(398));
+    forSeed(398, ExpirySimulationTest::withHiccups);
   }
 
   private static void withHiccups(Random random) {

@@ -20,20 +20,19 @@ final class Seeds {
   static void forEachSeed(int usually, Consumer<Random> history) {
     long count = Long.getLong("expiry.count", usually);
     for (long seed = FIRST; seed < FIRST + count; seed++) {
-      LIBRARY.setLevel(Level.ERROR);
-      try {
-        history.accept(random(seed));
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError(
-            "-Dexpiry.count=1 -Dexpiry.seed=" + seed + ": " + e.getMessage(), e);
-      } finally {
-        LIBRARY.setLevel(null);
-      }
+      forSeed(seed, history);
     }
   }
 
-  static Random random(long seed) {
-    return new Random(new Random(seed).nextLong());
+  static void forSeed(long seed, Consumer<Random> history) {
+    LIBRARY.setLevel(Level.ERROR);
+    try {
+      history.accept(new Random(new Random(seed).nextLong()));
+    } catch (AssertionError | RuntimeException e) {
+      throw new AssertionError("-Dexpiry.count=1 -Dexpiry.seed=" + seed + ": " + e.getMessage(), e);
+    } finally {
+      LIBRARY.setLevel(null);
+    }
   }
 
   static <T> T pick(Random random, List<T> choices) {
