@@ -128,7 +128,9 @@ class ReleasedMariaDbTest {
     String name = flavour().name().toLowerCase(Locale.ROOT);
     Files.writeString(home.resolve(Witness.FILE_NAME), release.text(name + ".witness"));
     String database = server.createDatabase();
-    server.sql(database, release.text(name + ".sql"));
+    // A dump from a server with GTIDs lists them, and another server accepts that list only once.
+    String dump = release.text(name + ".sql").replaceAll("SET @@GLOBAL\\.GTID_PURGED=.*", "");
+    server.sql(database, dump);
     return database;
   }
 
