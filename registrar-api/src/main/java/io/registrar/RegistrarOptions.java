@@ -7,6 +7,7 @@ import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.outcome.LoggedObserver;
 import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.record.Agent;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.Framework;
@@ -165,7 +166,8 @@ public final class RegistrarOptions {
         settings.newestLevel,
         new LatestRegistry(),
         LoggedObserver.of(observer(), calls),
-        calls);
+        calls,
+        WitnessDirectory.BY_PATH);
   }
 
   /** The source of operation timestamps; never used to measure durations. */

@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.leveldb.GuardedDatabase.EngineException;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
@@ -46,21 +47,39 @@ public final class LevelDbStorage implements Storage {
 
   private final RootDirectory root;
   private final Path directory;
+  private final OpenedDirectory opened;
   private final OpenStore store;
   private final ReentrantLock writeLock = new ReentrantLock();
   private volatile HeadEntry head;
   private volatile boolean closed;
 
-  private LevelDbStorage(RootDirectory root, Path directory, StoreOpener opening) {
+  private LevelDbStorage(
+      RootDirectory root, Path directory, OpenedDirectory opened, StoreOpener opening) {
     this.root = root;
     this.directory = directory;
+    this.opened = opened;
     this.store = opening.store();
     this.head = opening.head();
   }
 
   static LevelDbStorage open(RootDirectory root, Path directory, Engines.Engine engine)
       throws StorageException {
-    return new LevelDbStorage(root, directory, StoreOpener.open(directory, engine, root.option()));
+    OpenedDirectory opened = StoreDirectory.hold(root, directory);
+    try {
+      return new LevelDbStorage(
+          root, directory, opened, StoreOpener.open(directory, engine, root.option()));
+    } catch (StorageException | RuntimeException | Error e) {
+      release(opened);
+      throw e;
+    }
+  }
+
+  private static void release(OpenedDirectory opened) {
+    try {
+      opened.close();
+    } catch (IOException e) {
+      LOG.warn("LevelDB: a store's directory did not close cleanly", e);
+    }
   }
 
   @Override
@@ -79,6 +98,7 @@ public final class LevelDbStorage implements Storage {
     lock(timeout, "acquire");
     try {
       requireOpen();
+      requireOwnDirectory();
       // Rules 3.1 and 4.1: the new epoch is synced, and the snapshot taken, under the write lock.
       head = store.write(head.acquired(floor.epoch()));
       return new LevelDbSession(this, store.snapshot(), floor.version());
@@ -103,6 +123,7 @@ public final class LevelDbStorage implements Storage {
       requireLatest(session);
       session.state().requireSnapshotOver();
       LIMITS.check(batch);
+      requireOwnDirectory();
       // Rules 2.1 and 2.2: the head and the records are one synced write batch.
       head = store.write(head.committed(session.floorVersion(), batch.header()), batch);
       return head.version();
@@ -138,6 +159,14 @@ public final class LevelDbStorage implements Storage {
   private void requireOpen() throws ClosedException {
     if (closed) {
       throw new ClosedException("the storage in " + directory + " was closed");
+    }
+  }
+
+  /** Any write can make LevelDB create and delete files, which it finds by their paths. */
+  private void requireOwnDirectory() throws UnavailableException {
+    Optional<Path> another = opened.another();
+    if (another.isPresent()) {
+      throw new UnavailableException(OpenedDirectory.describe(another.get()));
     }
   }
 
@@ -177,6 +206,7 @@ public final class LevelDbStorage implements Storage {
   @Override
   public void upgrade(int level, Duration timeout) throws StorageException {
     requireOpen();
+    requireOwnDirectory();
     try {
       root.upgrade(level);
     } catch (IOException e) {
@@ -185,10 +215,15 @@ public final class LevelDbStorage implements Storage {
     }
   }
 
-  /** LevelDB replaces this file atomically, whereas the names of the others change all the time. */
+  /**
+   * LevelDB replaces {@code CURRENT} atomically, whereas the names of the others change all the
+   * time.
+   */
   @Override
   public Optional<Path> deletedFile() {
-    return Optional.of(directory.resolve("CURRENT")).filter(Files::notExists);
+    return opened
+        .another()
+        .or(() -> Optional.of(directory.resolve("CURRENT")).filter(Files::notExists));
   }
 
   @Override
@@ -210,6 +245,7 @@ public final class LevelDbStorage implements Storage {
     try {
       if (closed) {
         store.close();
+        release(opened);
       }
     } finally {
       writeLock.unlock();

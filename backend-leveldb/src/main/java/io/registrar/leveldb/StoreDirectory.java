@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.disk.internal.OwnerOnly;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
@@ -10,12 +11,16 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 
 /**
  * The directory layout: a root identified by its {@code FORMAT} file, with one subdirectory per
  * registry that holds both LevelDB's files and ours.
  */
 final class StoreDirectory {
+  private static final Set<String> MADE_AT_OPENING =
+      Set.of("CURRENT", "OWNER", AcknowledgedMark.FILE);
+
   private StoreDirectory() {}
 
   /**
@@ -48,6 +53,18 @@ final class StoreDirectory {
               + "); give this user write permission there, free disk space, or choose another "
               + root.option(),
           e);
+    }
+  }
+
+  /** Holds a registry's directory by the path that was given, whose links could be changed. */
+  static OpenedDirectory hold(RootDirectory root, Path directory) throws UnavailableException {
+    Path below = root.path().resolve(String.valueOf(directory.getFileName()));
+    try {
+      boolean leadsThere = Files.exists(below) && Files.isSameFile(below, directory);
+      return new OpenedDirectory(leadsThere ? below : directory, MADE_AT_OPENING::contains);
+    } catch (IOException e) {
+      throw new UnavailableException(
+          "the store in " + directory + " cannot be opened (" + e + "); check the disk", e);
     }
   }
 

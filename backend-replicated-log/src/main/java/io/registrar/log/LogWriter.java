@@ -15,6 +15,7 @@ import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +116,10 @@ public final class LogWriter {
   private long propose(Content.OfApplication content, String what, Deadline deadline)
       throws LogException {
     requireUsable();
+    Optional<String> displaced = loop.directory().refusal();
+    if (displaced.isPresent()) {
+      throw new LogUnavailableException(what + " was refused: " + displaced.get(), null);
+    }
     try {
       Delivery end =
           loop.ask(request -> new Input.Propose(request, content))

@@ -20,6 +20,9 @@ public interface Succession {
   /** Lets the election end this process's term when another master would lead better. */
   default void handOverWith(HandOver endTerm) {}
 
+  /** The same, for a member whose directory is no longer at its path. */
+  default void leaveLeadWith(HandOver endTerm) {}
+
   /** Ends this process's term. */
   @FunctionalInterface
   interface HandOver {

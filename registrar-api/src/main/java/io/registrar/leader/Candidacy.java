@@ -36,11 +36,13 @@ import org.slf4j.LoggerFactory;
  *       worked before. {@link Standing} decides, from what the standby's checks report. It ends
  *       when the records are read, or the witness is written. It does not apply while a repair is
  *       asked for, which needs the lease, or in an outage, because only a campaign finds out that
- *       the storage must be reopened.
+ *       the storage must be reopened. It applies without those exceptions while {@link FileChecks}
+ *       finds another directory at the path of its storage.
  *   <li><b>Its takeover would probably fail</b> ({@link Standing#yields}): a call is blocked, a
- *       file is deleted, the registry is refused or the witness is unwritable. {@link HoldBack}
- *       decides, once this candidacy has seen another master lead. It ends with the trouble, or 5 s
- *       after a leader was last seen; the master then leads, or reports why it cannot.
+ *       file is deleted, the work directory is another, the registry is refused or the witness is
+ *       unwritable. {@link HoldBack} decides, once this candidacy has seen another master lead. It
+ *       ends with the trouble, or 5 s after a leader was last seen; the master then leads, or
+ *       reports why it cannot.
  *   <li><b>The leader may regain its lease</b>: this machine is so busy that a leader would try for
  *       a second or more, and the election is a {@code Succession} that knows of no resignation.
  *       {@link HoldBack} decides. It ends after half to all of that time, counted from when a
@@ -195,7 +197,8 @@ final class Candidacy {
       if (state.neverLeads() || now.staysOut()) {
         holdBackLog.holdsBack(state.neverLeads() ? Reason.NEVER_LEADS : Reason.LATE_RUN, now);
         abstention.sitOut();
-      } else if (now.mayCampaign() || state.repair().isAsked()) {
+      } else if (!state.monitor.files.ofStorage()
+          && (now.mayCampaign() || state.repair().isAsked())) {
         return;
       } else {
         if (now.phase() == Standing.Phase.STANDING_BY) {

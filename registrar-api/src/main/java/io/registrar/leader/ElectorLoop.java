@@ -37,6 +37,7 @@ final class ElectorLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
   private static final Set<TermEnd.Remedy> STILL_READABLE =
       Set.of(TermEnd.Remedy.NONE, TermEnd.Remedy.TRY_AGAIN);
+  private static final long DIRECTORY_POLL_MILLIS = 200;
 
   private final ElectorSettings options;
   private final LeaderListener listener;
@@ -219,7 +220,12 @@ final class ElectorLoop {
       if (stepDownSignal.isSet()) {
         return TermEnd.CLOSED;
       }
-      if (!why.standsByAgain(options.afterLostLead())) {
+      boolean displaced =
+          !why.standsByAgain(AfterLostLead.EXIT) && state.monitor.files.findAnother();
+      if (displaced) {
+        awaitOwnDirectory(why);
+      }
+      if (!why.standsByAgain(displaced ? AfterLostLead.STANDBY : options.afterLostLead())) {
         return why;
       }
       state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
@@ -239,6 +245,24 @@ final class ElectorLoop {
       if (why.reason() == LeaderEnd.Reason.RESIGNED && state.election().isPresent()) {
         candidacy.yieldToOthers();
       }
+    }
+  }
+
+  /**
+   * With another directory at its path, this master's memory may hold the only copy of the records.
+   * So it neither ends nor opens that path, until its own directory is back.
+   */
+  private void awaitOwnDirectory(TermEnd why) throws InterruptedException {
+    boolean remote = state.storage().filter(OpenStorage::isRemote).isPresent();
+    if (remote && why.standsByAgain(AfterLostLead.STANDBY) && !state.monitor.files.ofStorage()) {
+      return;
+    }
+    warning.warn("this master does not lead, and stays up for its records", why.explanation());
+    state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
+    state.keepWarm();
+    standBy();
+    while (state.monitor.files.foundAnother()) {
+      stepDownSignal.pause(DIRECTORY_POLL_MILLIS);
     }
   }
 
@@ -278,6 +302,8 @@ final class ElectorLoop {
       succession.refuseWhile(() -> state.neverLeads() || !state.health().isInOrder());
       succession.handOverWith(
           first -> term.ifPresent(now -> now.endAfter(first, TermEnd.SLOW_DISK)));
+      succession.leaveLeadWith(
+          first -> term.ifPresent(now -> now.endAfter(first, TermEnd.ANOTHER_DIRECTORY)));
     }
     state.announce();
     Leadership won = offered(election, win(election));
@@ -319,12 +345,16 @@ final class ElectorLoop {
     try (StandingCell.Reporter reporter = state.standingCell.reporter()) {
       Registrar registrar = Takeover.run(state, storage, moved, reporter);
       try {
-        return lead(new Term(registrar, reporter, lease, options.afterLostLead()));
+        return lead(new Term(registrar, reporter, lease, this::afterLostLead));
       } catch (RuntimeException | Error e) {
         registrar.close();
         throw e;
       }
     }
+  }
+
+  private AfterLostLead afterLostLead() {
+    return state.monitor.files.foundAnother() ? AfterLostLead.STANDBY : options.afterLostLead();
   }
 
   private TermEnd lead(Term now) {

@@ -13,6 +13,7 @@ import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
+import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.PendingRepair;
 import io.registrar.leader.internal.Placement;
@@ -56,6 +57,7 @@ final class ElectorState implements ElectorView {
   final OtherApplication otherApplication;
   final List<Supplier<Optional<String>>> addedWarnings = new CopyOnWriteArrayList<>();
   final StandingCell standingCell;
+  final WitnessDirectory workDirectory = new WitnessDirectory();
   private final LocalCopy copy;
   private final boolean neverLeads;
   private final Object announcing = new Object();
@@ -94,11 +96,13 @@ final class ElectorState implements ElectorView {
     calls = new ForeignCalls(new CallWatcher(limits, this::stage));
     neverLeads = settings.neverLeads();
     observers = new Observers(calls);
-    copy = new LocalCopy(standingCell);
+    copy = new LocalCopy(standingCell, workDirectory);
     otherApplication = new OtherApplication(settings.registrar().master(), copy);
     lateRuns = new LateRuns(settings.lateRunLimit());
     addedWarnings.add(lateRuns::trouble);
-    monitor = new HealthMonitor(calls.watcher, lateRuns, options.storeTimeout());
+    FileChecks files =
+        new FileChecks(workDirectory, () -> storage().map(OpenStorage::storage), calls);
+    monitor = new HealthMonitor(calls.watcher, lateRuns, options.storeTimeout(), files);
     standingCell.completeWith(reported -> monitor.complete(withCopy(reported)));
     observers.add(settings.registrar().observer());
   }
@@ -202,6 +206,7 @@ final class ElectorState implements ElectorView {
       closeStorage();
     } finally {
       monitor.close();
+      workDirectory.close();
     }
   }
 

@@ -11,47 +11,31 @@ import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.spi.DurationText;
 import io.registrar.watch.Watch;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Detects problems that the affected thread cannot report itself, such as a blocked call. */
 final class HealthMonitor implements AutoCloseable {
-  private static final String THREAD = "leader-file-check";
+  /** Less than a second, so that a change of the files shows within one. */
+  private static final long FILES_EVERY_MILLIS = 800;
 
-  private final ScheduledExecutorService timer = Daemons.scheduler(THREAD);
-
-  /** Makes the calls of the storage, which a hung disk may block. It drops those after a close. */
-  private final ExecutorService disk =
-      new ThreadPoolExecutor(
-          0,
-          Integer.MAX_VALUE,
-          1,
-          TimeUnit.MINUTES,
-          new SynchronousQueue<>(),
-          Daemons.named(THREAD),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final ScheduledExecutorService timer = Daemons.scheduler(FileChecks.THREAD);
 
   private final CallWatcher watcher;
   private final LateRuns lateRuns;
   private final Duration storeTimeout;
-
-  /** That of the open storage, as of the last second. */
-  private volatile Optional<DeletedFileCheck> files = Optional.empty();
+  final FileChecks files;
 
   /** The embedder's reasons to be out of order that have not been closed yet. */
   private final Collection<StandingEvent> declared = new ConcurrentLinkedQueue<>();
 
-  HealthMonitor(CallWatcher watcher, LateRuns lateRuns, Duration storeTimeout) {
+  HealthMonitor(CallWatcher watcher, LateRuns lateRuns, Duration storeTimeout, FileChecks files) {
+    this.files = files;
     this.lateRuns = lateRuns;
     this.watcher = watcher;
     this.storeTimeout = storeTimeout;
@@ -60,19 +44,10 @@ final class HealthMonitor implements AutoCloseable {
   void start(ElectorState state) {
     timer.scheduleWithFixedDelay(state.otherApplication::logIfNew, 1, 1, TimeUnit.SECONDS);
     timer.scheduleWithFixedDelay(
-        OutOfMemory.retrying(() -> checkFiles(state)), 1, 1, TimeUnit.SECONDS);
-  }
-
-  private void checkFiles(ElectorState state) {
-    if (files.filter(DeletedFileCheck::isCurrent).isEmpty()) {
-      Optional<OpenStorage> open = state.storage();
-      files =
-          open.map(
-              it ->
-                  new DeletedFileCheck(
-                      it.storage(), () -> state.storage().equals(open), state.calls));
-    }
-    files.ifPresent(check -> check.beginOn(disk));
+        OutOfMemory.retrying(files::begin),
+        FILES_EVERY_MILLIS,
+        FILES_EVERY_MILLIS,
+        TimeUnit.MILLISECONDS);
   }
 
   /** Takes the master out of order for a reason of the embedder's, until the result is closed. */
@@ -87,7 +62,7 @@ final class HealthMonitor implements AutoCloseable {
     };
   }
 
-  /** Adds blocked calls, declared troubles and deleted files to the standing. Does not block. */
+  /** Adds blocked calls, declared troubles and changed files to the standing. Does not block. */
   Standing complete(Standing reported) {
     Standing now =
         watcher
@@ -104,8 +79,7 @@ final class HealthMonitor implements AutoCloseable {
     for (StandingEvent event : declared) {
       now = now.after(event);
     }
-    Optional<Path> file = files.flatMap(DeletedFileCheck::deleted);
-    return file.isPresent() ? now.after(new StandingEvent.FileDeleted(file.get())) : now;
+    return files.trouble().map(StandingEvent.FilesChanged::new).map(now::after).orElse(now);
   }
 
   private Trouble troubleOf(ForeignCall call) {
@@ -120,6 +94,6 @@ final class HealthMonitor implements AutoCloseable {
   @Override
   public void close() {
     timer.shutdown();
-    disk.shutdown();
+    files.close();
   }
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +27,7 @@ final class ListenerThread {
 
   private final LeadingRegistrar inner;
   private final TermEnding ending;
-  private final AfterLostLead choice;
+  private final Supplier<AfterLostLead> choice;
   private final Thread thread;
 
   /**
@@ -41,7 +42,7 @@ final class ListenerThread {
   @GuardedBy("this")
   private boolean starting = true;
 
-  ListenerThread(String name, LeaderListener listener, Term term, AfterLostLead choice) {
+  ListenerThread(String name, LeaderListener listener, Term term, Supplier<AfterLostLead> choice) {
     this.listener = listener;
     this.term = term;
     this.inner = TopPackage.access().behind(term.registrar());
@@ -126,7 +127,7 @@ final class ListenerThread {
 
   private void stopLeading(TermEnd why) {
     try {
-      listener.stopLeading(why.end(choice));
+      listener.stopLeading(why.end(choice.get()));
       returned.complete(true); // first, or the elector could take it for late
       stopped.complete(Optional.empty());
     } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared

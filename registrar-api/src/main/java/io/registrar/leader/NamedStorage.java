@@ -54,11 +54,15 @@ record NamedStorage(StorageLocation location) implements StorageSource, StorageL
 
   @Override
   public Storage open() throws StorageException {
+    makeWorkDirectory();
     return open(Duration.ofMinutes(1));
   }
 
-  Storage open(Duration timeout) throws StorageException {
+  void makeWorkDirectory() {
     makeWorkDirectory(location.settings().workDirectory());
+  }
+
+  Storage open(Duration timeout) throws StorageException {
     return location.provider().open(location.settings(), timeout);
   }
 

@@ -7,6 +7,7 @@ import io.registrar.Witness;
 import io.registrar.internal.ReplaceableServer;
 import io.registrar.internal.witness.LastSeen;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.internal.witness.WitnessFile;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
@@ -38,9 +39,12 @@ record OpenStorage(Storage storage, RegistrarOptions options, Optional<Election>
    * @param remembered the {@link #forReopening} of the storage that this one replaces, or empty
    */
   static OpenStorage open(
-      StorageSource source, RegistrarOptions options, Map<String, Long> remembered)
+      StorageSource source,
+      RegistrarOptions options,
+      WitnessDirectory directory,
+      Map<String, Long> remembered)
       throws StorageException, UnfitRegistryException {
-    Optional<WitnessFile> witness = options.witness().map(WitnessFile::new);
+    Optional<WitnessFile> witness = options.witness().map(it -> new WitnessFile(it, directory));
     Optional<String> other = witness.isPresent() ? witness.get().otherBackend() : Optional.empty();
     boolean mayHaveMoved = other.isPresent() && source.mayHoldRegistry();
     if (mayHaveMoved) {
@@ -51,6 +55,11 @@ record OpenStorage(Storage storage, RegistrarOptions options, Optional<Election>
     }
     Optional<LastSeen> seen =
         witness.isEmpty() || mayHaveMoved ? Optional.empty() : witness.get().lastInThisBackend();
+    if (source instanceof NamedStorage named && directory.another().isEmpty()) {
+      named.makeWorkDirectory();
+    }
+    // First, so that a volume that is mounted while the storage opens is not taken for its own.
+    options.witness().ifPresent(directory::open);
     Storage storage =
         source instanceof NamedStorage named ? named.open(options.fetchTimeout()) : source.open();
     return of(storage, options, seen, remembered);
@@ -97,6 +106,11 @@ record OpenStorage(Storage storage, RegistrarOptions options, Optional<Election>
   /** Prepares a move into this storage. */
   RegistryMove moveHere(RegistryMove.Place place, Progress progress) {
     return new RegistryMove(storage, place, progress, options.storeTimeout());
+  }
+
+  /** Whether the records are on other machines, so that opening it again needs no local file. */
+  boolean isRemote() {
+    return election.isPresent() && members().isEmpty();
   }
 
   Optional<MembershipAdmin> members() {

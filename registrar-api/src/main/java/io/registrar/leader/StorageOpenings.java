@@ -49,7 +49,14 @@ final class StorageOpenings {
             .flatMap(StorageLocation::doubt)
             .ifPresent(doubt -> state.standingCell.report(new StandingEvent.CopyRefused(doubt)));
       }
-      opened = stepDownSignal.interruptibly(() -> OpenStorage.open(source, now, remembered));
+      opened =
+          stepDownSignal.interruptibly(
+              () -> OpenStorage.open(source, now, state.workDirectory, remembered));
+    } catch (StorageException | UnfitRegistryException e) {
+      if (isFirst()) { // the volume may still arrive before anything is written
+        state.workDirectory.forget();
+      }
+      throw e;
     }
     if (state.neverLeads() && opened.election().isEmpty()) {
       opened.close();

@@ -14,6 +14,7 @@ import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,14 +28,14 @@ final class Term {
   private final Registrar registrar;
   private final Optional<ElectionLease> lease;
   private final CountDownLatch ended = new CountDownLatch(1);
-  private final AfterLostLead choice;
+  private final Supplier<AfterLostLead> choice;
   private volatile Optional<PendingMove> move = Optional.empty();
 
   Term(
       Registrar registrar,
       StandingCell.Reporter reporter,
       Optional<ElectionLease> lease,
-      AfterLostLead choice) {
+      Supplier<AfterLostLead> choice) {
     this.registrar = registrar;
     this.lease = lease;
     this.choice = choice;
@@ -123,7 +124,7 @@ final class Term {
     try {
       TermEnd why = TermEnd.of(termination);
       Optional<PendingMove> pending = move;
-      if (pending.isPresent() && why.end(choice).hasMoved()) {
+      if (pending.isPresent() && why.end(choice.get()).hasMoved()) {
         pending.get().succeeded().thenAccept(active -> end(active ? why.followingMove() : why));
       } else {
         end(why);

@@ -66,6 +66,14 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
           "it has handed over, because its disk stays behind those of the others",
           Remedy.STAND_BY,
           Optional.empty());
+
+  static final TermEnd ANOTHER_DIRECTORY =
+      new TermEnd(
+          Reason.RESIGNED,
+          "it has handed over, because another directory is at the path of its storage",
+          Remedy.STAND_BY,
+          Optional.empty());
+
   static final TermEnd LEASE_LOST =
       leaseLost(
           "it was cut off from the election, stopped for longer than the lease, or another master"

@@ -4,16 +4,18 @@ import io.registrar.leader.internal.ListenerList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The listeners of one term, each on its own thread. */
 final class TermListeners {
   private final List<ListenerThread> threads = new ArrayList<>();
   private final LeaderListener listener;
   private final Term term;
-  private final AfterLostLead choice;
+  private final Supplier<AfterLostLead> choice;
   private final LateRuns lateRuns;
 
-  TermListeners(LeaderListener listener, Term term, AfterLostLead choice, LateRuns lateRuns) {
+  TermListeners(
+      LeaderListener listener, Term term, Supplier<AfterLostLead> choice, LateRuns lateRuns) {
     this.listener = listener;
     this.term = term;
     this.choice = choice;
@@ -35,8 +37,9 @@ final class TermListeners {
 
   /** Stops all listeners in parallel and waits. Returns the first fault, or else {@code why}. */
   TermEnd stop(TermEnd why, Duration limit) {
+    AfterLostLead now = choice.get();
     boolean standsBy =
-        term.canBeHandedOver() && choice == AfterLostLead.STANDBY && why.standsByAgain(choice);
+        term.canBeHandedOver() && now == AfterLostLead.STANDBY && why.standsByAgain(now);
     var verdicts = threads.stream().map(thread -> thread.stop(limit, standsBy)).toList();
     List<TermEnd> faults = verdicts.stream().flatMap(verdict -> verdict.join().stream()).toList();
     if (!faults.isEmpty()) {

@@ -160,6 +160,10 @@ public interface Storage extends AutoCloseable {
    * order and its log names the file. So never report a file that the engine has removed itself, or
    * has not created yet.
    *
+   * <p>The result may also be a file or directory that exists, but has taken the place of the one
+   * that this storage opened, as after a mount. An elector then does not lead this storage anew,
+   * does not open it again, and does not end by itself, until the result is empty again.
+   *
    * <p>A master asks about once a second, on any thread, and possibly during another call or after
    * {@link #close()}. The method may block on the disk, but must not hold up commits meanwhile. It
    * does not throw; if it does, the master warns and asks again. An {@link

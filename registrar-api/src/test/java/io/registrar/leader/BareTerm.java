@@ -72,7 +72,7 @@ final class BareTerm implements AutoCloseable {
 
   Term termWith(Optional<ElectionLease> lease) {
     var standing = new StandingCell(new Standing.Rules(LONG, true));
-    return new Term(registrar, standing.reporter(), lease, AfterLostLead.STANDBY);
+    return new Term(registrar, standing.reporter(), lease, () -> AfterLostLead.STANDBY);
   }
 
   Future<TermEnd> serve(LeaderListener listener) {

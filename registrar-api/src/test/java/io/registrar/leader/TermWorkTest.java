@@ -168,7 +168,7 @@ class TermWorkTest {
       throws Exception {
     Term term = elected ? bare.term : bare.termWith(Optional.empty());
     var late = new LateRuns(LateRuns.LIMIT);
-    var listeners = new TermListeners(doing(work), term, choice, late);
+    var listeners = new TermListeners(doing(work), term, () -> choice, late);
     listeners.start();
     started.get();
     TermEnd why = handsOver ? TermEnd.HANDED_OVER : TermEnd.CLOSED;
@@ -186,7 +186,8 @@ class TermWorkTest {
     try (var elector = LeaderElector.on("memory", work, new SharedMemory()::open).start()) {
       elector.awaitLead(LONG);
       var state = (ElectorState) ElectorView.of(elector);
-      var run = new ListenerThread("late", doing(Work.TASK), bare.term, AfterLostLead.STANDBY);
+      var run =
+          new ListenerThread("late", doing(Work.TASK), bare.term, () -> AfterLostLead.STANDBY);
       var target = new LapsingLeases(new SharedMemory());
       // A real run would take ten seconds to be late, so it is noted as the storage changes.
       state.follow(

@@ -91,7 +91,8 @@ final class LogCompactor implements AutoCloseable {
     ReplicaStatus status = log.status();
     return stateMachine.epoch() == session
         && status.role() == ReplicaStatus.Role.COORDINATOR
-        && !status.hasEnded();
+        && !status.hasEnded()
+        && !log.isDisplaced();
   }
 
   private void compact() throws InterruptedException, ReplicaEndedException {

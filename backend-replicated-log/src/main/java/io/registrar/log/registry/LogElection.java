@@ -222,6 +222,11 @@ final class LogElection implements Election, Succession, ElectionCheck, AutoClos
     slowDisk.use(endTerm);
   }
 
+  @Override
+  public void leaveLeadWith(HandOver endTerm) {
+    slowDisk.useIfDisplaced(endTerm);
+  }
+
   /** The leader's announcements must end with its lease, even if nobody awaits that end. */
   private void checkLeadership() {
     LogLeadership holder = leadership;

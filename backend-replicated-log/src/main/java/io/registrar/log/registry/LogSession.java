@@ -80,6 +80,7 @@ final class LogSession implements SharedArrays.SharingSession {
   private long append(Batch batch, Deadline deadline) throws StorageException {
     LogStorage.LIMITS.check(batch);
     requireLatest();
+    ReplicaReadiness.requireOwnDirectory(log);
     long next = Math.max(version, floor) + 1;
     Bytes payload = stateMachine.encodeProposal(batch);
     CallResult result;

@@ -107,6 +107,7 @@ final class LogStorage implements Storage, MembershipAdmin {
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     try (CallGate.Call call = gate.enter()) {
+      ReplicaReadiness.requireOwnDirectory(log);
       stateMachine.beginAcquire();
       try {
         return begin(owner, floor, deadline);

@@ -125,11 +125,22 @@ final class MemberReports {
    */
   Optional<MemberReport> fastestSuccessor(IntPredicate refuses) {
     List<MemberReport> all = list();
-    long voters = all.stream().filter(member -> member.role() != Role.LEARNER).count();
-    if (all.stream().filter(this::isHealthyPeer).count() <= voters / 2) {
+    if (!othersHaveMajority(all)) {
       return Optional.empty();
     }
     return ready(all, refuses).stream().max(Comparator.comparing(it -> it.position().orElse(0)));
+  }
+
+  /** Whether the others could go on without this member. A master need not have an address. */
+  boolean othersCouldLead(IntPredicate refuses) {
+    List<MemberReport> all = list();
+    return othersHaveMajority(all)
+        && all.stream().anyMatch(member -> isHealthyPeer(member) && !refuses.test(member.id()));
+  }
+
+  private boolean othersHaveMajority(List<MemberReport> all) {
+    long voters = all.stream().filter(member -> member.role() != Role.LEARNER).count();
+    return all.stream().filter(this::isHealthyPeer).count() > voters / 2;
   }
 
   private List<MemberReport> ready(List<MemberReport> all, IntPredicate refuses) {

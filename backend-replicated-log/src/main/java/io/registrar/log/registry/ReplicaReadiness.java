@@ -14,6 +14,7 @@ import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Describes a replica's status, and waits until it is ready to serve. */
@@ -72,6 +73,14 @@ final class ReplicaReadiness {
     }
     if (status.failure() != null) {
       throw new UnavailableException(describe(status, spelling), status.failure());
+    }
+  }
+
+  /** Refuses a write that this member's next start would not find. */
+  static void requireOwnDirectory(LogMember log) throws UnavailableException {
+    Optional<String> why = log.whyDisplaced();
+    if (why.isPresent()) {
+      throw new UnavailableException(why.get());
     }
   }
 

@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Passes the lead on when this member's disk stays behind the others'. Commits do not wait for that
- * disk yet, but would once too much is unsynced. Thread-safe.
+ * disk yet, but would once too much is unsynced. It also does so when another directory is at the
+ * path of this member's, which then refuses all commits. Thread-safe.
  */
 final class SlowDiskHandOver {
   /** Leading may be what makes a disk slow, as by a backup; the lead must not go round for ever. */
@@ -26,6 +27,7 @@ final class SlowDiskHandOver {
   private final LeadershipTransfer transfer;
   private final IntPredicate refuses;
   private volatile Optional<Succession.HandOver> handOver = Optional.empty();
+  private volatile Optional<Succession.HandOver> ifDisplaced = Optional.empty();
   private volatile Deadline allowed = Deadline.after(Duration.ZERO);
 
   /**
@@ -44,11 +46,27 @@ final class SlowDiskHandOver {
     handOver = Optional.of(endTerm);
   }
 
+  void useIfDisplaced(Succession.HandOver endTerm) {
+    ifDisplaced = Optional.of(endTerm);
+  }
+
   /** Called each second while this member holds the lease. */
   void check() {
-    if (!log.diskStaysBehind()) {
-      return;
+    if (log.isDisplaced()) {
+      ifDisplaced.ifPresent(this::leaveLead);
+    } else if (log.diskStaysBehind()) {
+      handOverForSpeed();
     }
+  }
+
+  /** Without a successor, this member keeps the lead, so that its records can still be saved. */
+  private void leaveLead(Succession.HandOver endTerm) {
+    if (reports.othersCouldLead(refuses)) {
+      endTerm.ifLeading(() -> {});
+    }
+  }
+
+  private void handOverForSpeed() {
     Optional<Succession.HandOver> endTerm = handOver.filter(it -> allowed.hasPassed());
     Optional<MemberReport> next = endTerm.flatMap(it -> reports.fastestSuccessor(refuses));
     if (endTerm.isPresent() && next.isPresent()) {

@@ -19,7 +19,20 @@ public final class NewNames {
     try {
       DurableNames.sync(NamedFiles.followed(made).resolveSibling("."));
     } catch (IOException e) {
-      log.warn("cannot sync the directory of {}: {}", made, e.toString());
+      warn(made, e, log);
     }
+  }
+
+  /** The same, for a file that was made through this handle. */
+  public static void syncOrWarn(DirectoryHandle directory, Path made, Logger log) {
+    try {
+      directory.sync();
+    } catch (IOException e) {
+      warn(made, e, log);
+    }
+  }
+
+  private static void warn(Path made, IOException e, Logger log) {
+    log.warn("cannot sync the directory of {}: {}", made, e.toString());
   }
 }

@@ -14,6 +14,7 @@ import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
@@ -54,6 +55,7 @@ public final class LocalCopy {
   private final LatestRegistry latest = LatestRegistry.withRecentKeys();
   private final ContextLoader embedders = ContextLoader.current();
   private final StandingCell standing;
+  private final WitnessDirectory directory;
   private final Duration maxAge;
   private final CachedValue<Long> versionRead;
   private volatile Optional<Source> source = Optional.empty();
@@ -75,6 +77,11 @@ public final class LocalCopy {
   }
 
   public LocalCopy(StandingCell standing) {
+    this(standing, WitnessDirectory.BY_PATH);
+  }
+
+  public LocalCopy(StandingCell standing, WitnessDirectory directory) {
+    this.directory = directory;
     this.standing = standing;
     this.maxAge = standing.get().rules().copyAge();
     this.versionRead = new CachedValue<>(() -> read().version(), maxAge);
@@ -82,7 +89,7 @@ public final class LocalCopy {
 
   /** With the result, whatever is read or committed becomes this copy. */
   public Setup setup(RegistrarOptions options, RegistrarObserver observer, ForeignCalls calls) {
-    return new Setup(options, RegistryHeader.NEWEST_LEVEL, latest, observer, calls);
+    return new Setup(options, RegistryHeader.NEWEST_LEVEL, latest, observer, calls, directory);
   }
 
   /** Makes this storage the source of the copy. */

@@ -220,7 +220,7 @@ public final class Recovery {
     FormatUpgrader formats = new FormatUpgrader(storage);
     writing(() -> formats.follow(noted.level(), options.storeTimeout()));
     WitnessUpdater witness =
-        onWitness(() -> WitnessUpdater.start(noted, registry, storage, options));
+        onWitness(() -> WitnessUpdater.start(noted, registry, storage, options, setup.directory()));
     return new Recovered(session, registry, noted, fetched.unknownFields(), formats, witness);
   }
 

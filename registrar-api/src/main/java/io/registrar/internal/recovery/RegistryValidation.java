@@ -45,7 +45,10 @@ public final class RegistryValidation {
     return new RegistryValidation(
         witnessed
             ? Optional.of(
-                WitnessCheck.of(new WitnessFile(options.witness().get()), storage, setup.calls()))
+                WitnessCheck.of(
+                    new WitnessFile(options.witness().get(), setup.directory()),
+                    storage,
+                    setup.calls()))
             : Optional.empty(),
         setup.newestLevel());
   }

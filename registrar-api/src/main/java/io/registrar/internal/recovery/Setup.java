@@ -4,6 +4,7 @@ import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.Place;
+import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.record.RecordType;
 import io.registrar.watch.internal.LatestRegistry;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executor;
  * @param latest learns of every state that this master reads or commits
  * @param observer gets the registrar's events, in place of the options' own
  * @param calls watches the calls of code that is not ours
+ * @param directory where the witness is
  * @param types those whose records must be readable, and may expire
  */
 public record Setup(
@@ -24,20 +26,28 @@ public record Setup(
     LatestRegistry latest,
     RegistrarObserver observer,
     ForeignCalls calls,
+    WitnessDirectory directory,
     List<RecordType<?>> types) {
   public Setup(
       RegistrarOptions options,
       int newestLevel,
       LatestRegistry latest,
       RegistrarObserver observer,
-      ForeignCalls calls) {
-    this(options, newestLevel, latest, observer, calls, options.types());
+      ForeignCalls calls,
+      WitnessDirectory directory) {
+    this(options, newestLevel, latest, observer, calls, directory, options.types());
   }
 
   /** For a registrar that decodes no record, and whose states nobody else may see. */
   public Setup forRepair() {
     return new Setup(
-        options, newestLevel, new LatestRegistry(), RegistrarObserver.NONE, calls, List.of());
+        options,
+        newestLevel,
+        new LatestRegistry(),
+        RegistrarObserver.NONE,
+        calls,
+        directory,
+        List.of());
   }
 
   /** Runs the decoding of one of an embedder's records. */

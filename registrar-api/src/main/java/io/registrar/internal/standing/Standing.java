@@ -110,8 +110,8 @@ public record Standing(
       return with(call.trouble());
     } else if (event instanceof StandingEvent.Declared declared) {
       return with(Kind.DECLARED.of(declared.why()));
-    } else if (event instanceof StandingEvent.FileDeleted deleted) {
-      return with(Kind.FILE_DELETED.of(deleted.file().toString()));
+    } else if (event instanceof StandingEvent.FilesChanged files) {
+      return with(files.trouble());
     }
     return phase == Phase.LEADING || phase == Phase.STEPPING_DOWN
         ? asLeader(event)

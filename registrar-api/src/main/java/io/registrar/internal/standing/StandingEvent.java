@@ -2,7 +2,6 @@ package io.registrar.internal.standing;
 
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -70,7 +69,8 @@ public sealed interface StandingEvent {
   /** The embedder has declared this master out of order. */
   record Declared(String why) implements StandingEvent {}
 
-  record FileDeleted(Path file) implements StandingEvent {}
+  /** A file was deleted, or another directory is at a path. */
+  record FilesChanged(Trouble trouble) implements StandingEvent {}
 
   /** One of this master's threads has ended unexpectedly. */
   record ThreadEnded(String name) implements StandingEvent {}

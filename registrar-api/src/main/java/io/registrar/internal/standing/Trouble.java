@@ -29,6 +29,9 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
   public enum Kind {
     ENDED("%s", Effect.STALLS_COPY),
 
+    /** It comes early, because the advice for what follows from it could harm that directory. */
+    ANOTHER_DIRECTORY("%s", Effect.SPOILS_TAKEOVER),
+
     // Only a leader has these.
     OPERATION_BLOCKED(
         "an operation has not returned for more than %s, and no write or current read is answered"

@@ -1,9 +1,13 @@
 package io.registrar.internal.witness;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.registrar.Witness;
+import io.registrar.disk.internal.DirectoryHandle;
 import io.registrar.disk.internal.NewNames;
 import io.registrar.internal.Causes;
-import io.registrar.internal.SyncedFiles;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.record.JsonCodec;
 import io.registrar.spi.Storage;
@@ -11,7 +15,7 @@ import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
+import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,9 +44,19 @@ public final class WitnessFile {
   private final Path file;
   private final String backend;
   private final Lock writeLock;
+  private final WitnessDirectory directory;
+  private final String name;
+  private final String fresh;
 
   public WitnessFile(Witness witness) {
+    this(witness, WitnessDirectory.BY_PATH);
+  }
+
+  public WitnessFile(Witness witness, WitnessDirectory directory) {
+    this.directory = directory;
     file = witness.file();
+    name = String.valueOf(file.getFileName());
+    fresh = name + ".new";
     backend = witness.backend();
     writeLock =
         WRITE_LOCKS.computeIfAbsent(
@@ -61,7 +75,7 @@ public final class WitnessFile {
   public Optional<LastSeen> last() throws IOException {
     byte[] bytes;
     try {
-      bytes = Files.readAllBytes(file);
+      bytes = directory.of(file).read(name);
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
@@ -184,8 +198,11 @@ public final class WitnessFile {
   void rehearse() throws IOException {
     lockSoon();
     try {
-      Files.write(fresh(), new byte[1]);
-      Files.delete(fresh());
+      DirectoryHandle files = directory.of(file);
+      try (FileChannel channel = files.open(fresh, CREATE, TRUNCATE_EXISTING, WRITE)) {
+        channel.write(ByteBuffer.allocate(1));
+      }
+      files.delete(fresh);
     } finally {
       writeLock.unlock();
     }
@@ -199,16 +216,13 @@ public final class WitnessFile {
   }
 
   private void replace(LastSeen seen) throws IOException {
-    boolean isFirst = !Files.exists(file);
-    SyncedFiles.replace(file, fresh(), ByteBuffer.wrap(CODEC.encode(seen, null)));
+    DirectoryHandle files = directory.of(file);
+    boolean isFirst = !files.has(name);
+    files.replace(name, fresh, ByteBuffer.wrap(CODEC.encode(seen, null)));
     if (isFirst) {
       // A later rename that is lost only makes the witness lag. Without the first there is no
       // witness.
-      NewNames.syncOrWarn(file, LOG);
+      NewNames.syncOrWarn(files, file, LOG);
     }
-  }
-
-  private Path fresh() {
-    return file.resolveSibling(file.getFileName() + ".new");
   }
 }

@@ -28,6 +28,9 @@ public final class WitnessUpdater {
   private final RegistryHeader header;
   private final Storage storage;
 
+  /** Keeps the directory of a registrar that has no elector to keep it. */
+  private final WitnessDirectory own;
+
   private final ScheduledExecutorService writer = Daemons.scheduler("registrar-witness");
 
   private volatile Registry latest;
@@ -35,7 +38,12 @@ public final class WitnessUpdater {
   private @Nullable LastSeen written; // confined to the writer thread after start
 
   private WitnessUpdater(
-      @Nullable WitnessFile witness, RegistryHeader header, Registry registry, Storage storage) {
+      @Nullable WitnessFile witness,
+      WitnessDirectory own,
+      RegistryHeader header,
+      Registry registry,
+      Storage storage) {
+    this.own = own;
     this.witness = witness;
     this.storage = storage;
     this.header = header;
@@ -46,17 +54,24 @@ public final class WitnessUpdater {
    * @throws UnfitRegistryException if the witness cannot be written
    */
   public static WitnessUpdater start(
-      RegistryHeader header, Registry registry, Storage storage, RegistrarOptions options)
+      RegistryHeader header,
+      Registry registry,
+      Storage storage,
+      RegistrarOptions options,
+      WitnessDirectory masters)
       throws UnfitRegistryException {
+    WitnessDirectory own = new WitnessDirectory();
+    WitnessDirectory directory = masters.equals(WitnessDirectory.BY_PATH) ? own : masters;
     WitnessFile witness =
         storage.capabilities().contains(Capability.DURABLE)
-            ? options.witness().map(WitnessFile::new).orElse(null)
+            ? options.witness().map(it -> new WitnessFile(it, directory)).orElse(null)
             : null;
-    WitnessUpdater updater = new WitnessUpdater(witness, header, registry, storage);
+    WitnessUpdater updater = new WitnessUpdater(witness, own, header, registry, storage);
     if (witness != null) {
       try {
         updater.write(witness);
       } catch (IOException e) {
+        own.close();
         throw new UnfitRegistryException(
             "the witness "
                 + witness.file()
@@ -85,6 +100,7 @@ public final class WitnessUpdater {
   public void end() {
     if (witness != null) {
       writer.execute(this::catchUp);
+      writer.execute(own::close);
     }
     writer.shutdown();
   }

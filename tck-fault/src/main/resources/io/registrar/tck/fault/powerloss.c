@@ -180,3 +180,24 @@ int remove(const char *path) {
   NEXT(int, "remove", const char *);
   FORGETTING(path, next(path));
 }
+
+/* The whole path of a name in an open directory; empty if it is not known. */
+static const char *path_at(int directory, const char *name, char *path) {
+  if (name[0] == '/' || directory == AT_FDCWD) return name;
+  if (!path_of(directory, path) || strlen(path) + strlen(name) + 2 > PATH_MAX) return "";
+  return strcat(strcat(path, "/"), name);
+}
+
+int renameat(int from_directory, const char *from, int to_directory, const char *to) {
+  NEXT(int, "renameat", int, const char *, int, const char *);
+  char whole[PATH_MAX];
+  const char *path = path_at(to_directory, to, whole);
+  FORGETTING(path, next(from_directory, from, to_directory, to));
+}
+
+int unlinkat(int directory, const char *name, int flags) {
+  NEXT(int, "unlinkat", int, const char *, int);
+  char whole[PATH_MAX];
+  const char *path = path_at(directory, name, whole);
+  FORGETTING(path, next(directory, name, flags));
+}

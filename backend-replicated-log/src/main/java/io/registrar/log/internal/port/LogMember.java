@@ -94,8 +94,17 @@ public interface LogMember extends AutoCloseable {
   /** What an operator must do, if so many disks are new that waiting gives no leader. */
   Optional<String> lostDisks();
 
-  /** A file that this member needs, and that somebody has deleted. May block. */
+  /**
+   * A file that this member needs and that somebody has deleted, or another directory that is at
+   * the path of its own. May block.
+   */
   Optional<Path> deletedFile();
+
+  /** Whether another directory was found at that path. Does not block. */
+  boolean isDisplaced();
+
+  /** Why nothing may be proposed, if that is so. Blocks only while {@link #isDisplaced}. */
+  Optional<String> whyDisplaced();
 
   /** The status that the replica last published. */
   ReplicaStatus status();

@@ -1,7 +1,7 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.disk.DurableNames;
-import io.registrar.internal.SyncedFiles;
+import io.registrar.disk.internal.DirectoryHandle;
+import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.MemberAddress;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A small file outside the log's directory that records the ensemble id and the members' addresses,
@@ -48,6 +49,7 @@ final class EnsembleFile implements EnsembleMemory {
   private final Optional<InetSocketAddress> listenedBefore;
   private volatile Map<MemberId, InetSocketAddress> given = Map.of();
   private volatile Optional<InetSocketAddress> listens = Optional.empty();
+  private volatile @Nullable OpenedDirectory directory;
 
   private EnsembleFile(Path file, LogOptions.Beginning beginning, String written)
       throws IOException {
@@ -191,8 +193,34 @@ final class EnsembleFile implements EnsembleMemory {
   }
 
   private void replace(String text) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    SyncedFiles.replace(file, fresh, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
-    DurableNames.sync(Optional.ofNullable(file.getParent()).orElse(Path.of(".")));
+    DirectoryHandle files = DirectoryHandle.byPath(parent());
+    OpenedDirectory opened = directory;
+    if (opened != null) {
+      opened.reopenIfMadeAnew();
+      files = opened.files();
+    }
+    files.replace(name(), name() + ".new", ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    files.sync();
+  }
+
+  /** From now until {@link #close}, writes reach only the directory that is at the path now. */
+  void holdDirectory() throws IOException {
+    directory = new OpenedDirectory(parent(), name()::equals);
+  }
+
+  private Path parent() {
+    return Optional.ofNullable(file.getParent()).orElse(Path.of("."));
+  }
+
+  private String name() {
+    return String.valueOf(file.getFileName());
+  }
+
+  @Override
+  public void close() throws IOException {
+    OpenedDirectory opened = directory;
+    if (opened != null) {
+      opened.close();
+    }
   }
 }

@@ -23,4 +23,7 @@ public interface EnsembleMemory {
    * changed.
    */
   void keep(EnsembleId ensemble, Membership membership, AddressBook addresses) throws IOException;
+
+  /** Releases what it holds. Idempotent. */
+  default void close() throws IOException {}
 }

@@ -119,6 +119,7 @@ public final class LogNode implements Peers, AutoCloseable {
                 identity(Objects.requireNonNull(running.get(), "the replica is not restored yet")));
     boolean started = false;
     try {
+      memory.holdDirectory();
       InitialAddresses initialAddresses =
           new InitialAddresses(options, memory, network.addresses());
       initialAddresses.recall();
@@ -164,6 +165,7 @@ public final class LogNode implements Peers, AutoCloseable {
       if (!started) {
         network.close();
         store.close();
+        memory.close();
       }
     }
   }
@@ -265,7 +267,7 @@ public final class LogNode implements Peers, AutoCloseable {
   }
 
   Optional<Path> deletedFile() {
-    return store.deletedFile();
+    return loop.directory().check().or(store::deletedFile);
   }
 
   List<String> warnings() {

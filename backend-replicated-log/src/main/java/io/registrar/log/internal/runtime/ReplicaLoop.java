@@ -246,6 +246,11 @@ public final class ReplicaLoop implements AutoCloseable {
     return driver.read(from, through, maxBytes);
   }
 
+  /** Whether the store's directory is still at its path. */
+  public DirectoryWatch directory() {
+    return setup.directory();
+  }
+
   /** The replica's counters. */
   public ReplicaMetrics metrics() {
     return driver.metrics();

@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param memory the metadata kept outside the store
  * @param network the transport; started and closed by the loop
  * @param entropy the source of randomness
+ * @param directory watches the store's directory
  */
 public record ReplicaSetup(
     ReplicaConfig config,
@@ -22,4 +23,15 @@ public record ReplicaSetup(
     RecordStore store,
     EnsembleMemory memory,
     PeerNetwork network,
-    RandomSource entropy) {}
+    RandomSource entropy,
+    DirectoryWatch directory) {
+  public ReplicaSetup(
+      ReplicaConfig config,
+      Duration tick,
+      RecordStore store,
+      EnsembleMemory memory,
+      PeerNetwork network,
+      RandomSource entropy) {
+    this(config, tick, store, memory, network, entropy, new DirectoryWatch(store));
+  }
+}

@@ -145,6 +145,16 @@ public final class RunningMember implements LogMember {
   }
 
   @Override
+  public boolean isDisplaced() {
+    return loop.directory().hasFoundAnother();
+  }
+
+  @Override
+  public Optional<String> whyDisplaced() {
+    return loop.directory().refusal();
+  }
+
+  @Override
   public ReplicaStatus status() {
     return loop.status();
   }

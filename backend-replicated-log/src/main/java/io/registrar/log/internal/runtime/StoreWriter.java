@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.storage.RecordStore;
@@ -33,13 +34,15 @@ final class StoreWriter {
       boolean needsSync,
       long sequence,
       @Nullable Footing truncation,
-      @Nullable LogBase ensemble) {}
+      @Nullable LogBase ensemble,
+      Optional<Membership> members) {}
 
   private final ReplicaSetup setup;
   private final RecordStore store;
   private final Supplier<List<DurableRecord>> checkpoint;
   private final ReplicaMetrics metrics;
   private final UnwrittenEntries unwritten;
+  private final DirectoryWatch directory;
 
   /** The records that no job has taken yet. */
   private List<DurableRecord> queued = new ArrayList<>();
@@ -88,6 +91,7 @@ final class StoreWriter {
     this.checkpoint = checkpoint;
     this.metrics = metrics;
     this.unwritten = new UnwrittenEntries(store);
+    this.directory = setup.directory();
   }
 
   /** Queues a step's records. */
@@ -154,7 +158,7 @@ final class StoreWriter {
     }
     // Take the checkpoint now: the replica will have moved on when the store asks for it.
     List<DurableRecord> state = queued.isEmpty() ? List.of() : checkpoint.get();
-    Work work = new Work(queued, state, isUnsynced(), sequence, truncation, ensemble);
+    Work work = new Work(queued, state, isUnsynced(), sequence, truncation, ensemble, saved);
     FutureTask<Work> job = new FutureTask<>(() -> perform(work));
     Optional<Runnable> taken = Optional.of(job);
     queued = new ArrayList<>();
@@ -166,6 +170,10 @@ final class StoreWriter {
 
   private Work perform(Work work) throws IOException {
     metrics.disk().begin(System.nanoTime());
+    directory.checkIfStale();
+    if (directory.hasFoundAnother() && votesAmongOthers(work)) {
+      directory.requireMayVote();
+    }
     if (!work.records().isEmpty()) {
       store.append(work.records(), work::checkpoint);
     }
@@ -185,6 +193,16 @@ final class StoreWriter {
     }
     metrics.disk().end(System.nanoTime());
     return work;
+  }
+
+  /** Only a vote for a commit counts. An only voter goes on, so that its records can be read. */
+  private static boolean votesAmongOthers(Work work) {
+    return work.members().filter(all -> all.voters().size() > 1).isPresent()
+        && work.records().stream()
+            .anyMatch(
+                stored ->
+                    stored instanceof DurableRecord.Accepted it
+                        && it.vote().entry().content() instanceof Content.Append);
   }
 
   /**
@@ -225,6 +243,8 @@ final class StoreWriter {
   void close() throws IOException {
     try (store) {
       awaitJob();
+    } finally {
+      setup.memory().close();
     }
   }
 

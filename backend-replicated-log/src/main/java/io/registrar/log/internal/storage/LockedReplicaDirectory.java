@@ -1,6 +1,7 @@
 package io.registrar.log.internal.storage;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.disk.internal.OwnerOnly;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import java.io.IOException;
@@ -30,10 +31,12 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
 
   private final Path home;
   private final DirectoryLock lock;
+  private final OpenedDirectory current;
 
-  private LockedReplicaDirectory(Path home, DirectoryLock lock) {
+  private LockedReplicaDirectory(Path home, DirectoryLock lock) throws IOException {
     this.home = home;
     this.lock = lock;
+    this.current = new OpenedDirectory(currentPath(home), name -> true);
   }
 
   /** Locks a directory, creating it if necessary. */
@@ -98,7 +101,12 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
 
   @Override
   public Directory current() {
-    return currentIn(home);
+    return new NioDirectory(currentPath(home), current);
+  }
+
+  @Override
+  public Optional<Path> another() {
+    return current.another();
   }
 
   @Override
@@ -112,9 +120,14 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
       return; // the last set-aside directory is still the most recent log
     }
     int number = lastSetAside(home).orElse(0) + 1;
-    Files.move(
-        home.resolve(CURRENT), home.resolve(SET_ASIDE + number), StandardCopyOption.ATOMIC_MOVE);
-    makeCurrent(home);
+    current.reopenAfter(
+        () -> {
+          Files.move(
+              home.resolve(CURRENT),
+              home.resolve(SET_ASIDE + number),
+              StandardCopyOption.ATOMIC_MOVE);
+          makeCurrent(home);
+        });
   }
 
   @Override
@@ -124,6 +137,8 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
 
   @Override
   public void close() throws IOException {
-    lock.close();
+    try (lock) {
+      current.close();
+    }
   }
 }

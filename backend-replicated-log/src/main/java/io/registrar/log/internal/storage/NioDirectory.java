@@ -5,65 +5,72 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.DirectoryHandle;
+import io.registrar.disk.internal.OpenedDirectory;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A directory of the file system. */
 final class NioDirectory implements Directory {
   private final Path directory;
+  private final @Nullable OpenedDirectory opened;
 
+  /** Whichever directory is at this path. */
   NioDirectory(Path directory) {
+    this(directory, null);
+  }
+
+  /** The directory that was opened at this path, whatever is there later. */
+  NioDirectory(Path directory, @Nullable OpenedDirectory opened) {
     this.directory = directory;
+    this.opened = opened;
+  }
+
+  private DirectoryHandle files() throws IOException {
+    return opened == null ? DirectoryHandle.byPath(directory) : opened.files();
   }
 
   @Override
   public List<String> names() throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.map(file -> file.getFileName().toString()).toList();
-    }
+    return files().names();
   }
 
   @Override
   public SegmentFile create(String name) throws IOException {
-    return new NioFile(FileChannel.open(path(name), CREATE, TRUNCATE_EXISTING, READ, WRITE));
+    return new NioFile(files().open(name, CREATE, TRUNCATE_EXISTING, READ, WRITE));
   }
 
   @Override
   public SegmentFile open(String name) throws IOException {
-    return new NioFile(FileChannel.open(path(name), READ, WRITE));
+    return new NioFile(files().open(name, READ, WRITE));
   }
 
   @Override
   public SegmentFile openToRead(String name) throws IOException {
-    return new NioFile(FileChannel.open(path(name), READ));
+    return new NioFile(files().open(name, READ));
   }
 
   @Override
   public void rename(String from, String to) throws IOException {
     // This is the only writer, so the check cannot race with the move.
-    if (Files.exists(path(to), LinkOption.NOFOLLOW_LINKS)) {
+    if (files().has(to)) {
       throw new FileAlreadyExistsException(
           path(to).toString(), null, "refusing to overwrite an existing file");
     }
-    Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
+    files().rename(from, to);
   }
 
   @Override
   public void delete(String name) throws IOException {
-    Files.delete(path(name));
+    files().delete(name);
   }
 
   @Override
   public void sync() throws IOException {
-    DurableNames.sync(directory);
+    files().sync();
   }
 
   @Override

@@ -63,6 +63,14 @@ public interface RecordStore extends AutoCloseable {
   Optional<Path> deletedFile();
 
   /**
+   * A directory of the store's path that is not the one that was opened. The store changes nothing
+   * in it. For any thread, and also after {@link #close}.
+   */
+  default Optional<Path> anotherDirectory() {
+    return Optional.empty();
+  }
+
+  /**
    * Reads one or more consecutive chosen entries, from {@code from} to at most {@code through}.
    *
    * @param maxBytes the number of bytes after which to stop; one entry is always read

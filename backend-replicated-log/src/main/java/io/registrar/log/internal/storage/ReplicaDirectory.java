@@ -21,6 +21,11 @@ interface ReplicaDirectory extends AutoCloseable {
    */
   void setAside() throws IOException;
 
+  /** See {@link RecordStore#anotherDirectory}. */
+  default Optional<Path> another() {
+    return Optional.empty();
+  }
+
   /** The path, for messages. */
   Path path();
 

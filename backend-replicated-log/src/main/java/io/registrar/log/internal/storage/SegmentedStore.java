@@ -150,6 +150,11 @@ public final class SegmentedStore implements RecordStore {
   }
 
   @Override
+  public Optional<Path> anotherDirectory() {
+    return home.another();
+  }
+
+  @Override
   public List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
     return segments.read(from, through, maxBytes);
   }
@@ -161,6 +166,9 @@ public final class SegmentedStore implements RecordStore {
 
   @Override
   public boolean deleteObsoleteSegment() throws IOException {
+    if (home.another().isPresent()) {
+      return false; // its own directory may be deleted, and a failure would end the replica
+    }
     boolean[] deleted = {false};
     guard.write(() -> deleted[0] = segments.deleteObsoleteSegment());
     return deleted[0];

@@ -26,6 +26,7 @@ final class Engine {
   private static final int BLOCK = 4096;
 
   private final MVStore store;
+  final OpenedFile file;
   final MVMap<String, byte[]> records;
   private final MVMap<String, byte[]> heads;
 
@@ -52,6 +53,7 @@ final class Engine {
       started = store;
       records = store.openMap("records");
       heads = store.openMap("head");
+      this.file = new OpenedFile(file);
       opened = true;
     } catch (MVStoreException e) {
       throw refusal(file, e);
@@ -122,7 +124,7 @@ final class Engine {
 
   /** Commits all pending changes; they are durable on return. */
   void commit() {
-    store.commit();
+    file.write(store::commit);
     store.sync();
   }
 

@@ -19,7 +19,6 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.CopiedSnapshot;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -215,7 +214,7 @@ final class MvStoreStorage implements Storage {
   /** Does not use the storage's thread, so that it neither waits for a commit nor delays one. */
   @Override
   public Optional<Path> deletedFile() {
-    return Optional.of(file).filter(Files::notExists);
+    return Optional.of(file).filter(any -> engine.file.isGone());
   }
 
   @Override

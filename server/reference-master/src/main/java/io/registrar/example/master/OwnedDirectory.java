@@ -5,6 +5,7 @@ import io.registrar.disk.DurableNames;
 import io.registrar.disk.HeldException;
 import io.registrar.disk.OwnerFile;
 import io.registrar.disk.internal.Directories;
+import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.example.master.flag.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,8 +31,10 @@ final class OwnedDirectory implements AutoCloseable {
 
   private final WorkDirectory directory;
   private final OwnerFile lock;
+  private final OpenedDirectory opened;
 
-  private OwnedDirectory(WorkDirectory directory, OwnerFile lock) {
+  private OwnedDirectory(WorkDirectory directory, OwnerFile lock) throws IOException {
+    this.opened = new OpenedDirectory(directory.path(), LOCK_FILE::equals);
     this.directory = directory;
     this.lock = lock;
   }
@@ -75,8 +78,10 @@ final class OwnedDirectory implements AutoCloseable {
   public void close() {
     try {
       lock.close();
-      if (directory instanceof WorkDirectory.Temporary temporary) {
-        Directories.delete(temporary.path());
+      try (opened) {
+        if (directory instanceof WorkDirectory.Temporary temporary && opened.another().isEmpty()) {
+          Directories.delete(temporary.path());
+        }
       }
     } catch (IOException e) {
       throw new IllegalStateException("cannot release " + path(), e);
