@@ -20,12 +20,15 @@ import java.util.Optional;
  * Replicas inherit the row; a replaced primary keeps the earlier number.
  */
 record MySqlProbe(MySqlUrl url, MySqlDriver driver) {
-  /** {@code wait_timeout} also ends a reader that keeps old rows from being purged. */
+  /**
+   * {@code wait_timeout} also ends a reader that keeps old rows from being purged. Without the last
+   * three modes, MySQL warns each time that {@code sql_mode} is set, which every commit does.
+   */
   private static final String SETUP =
       """
       set session transaction isolation level read committed, read write;
-      set sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION', autocommit = 1,
-        completion_type = 'NO_CHAIN', time_zone = '+00:00', sql_safe_updates = 0,
+      set sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO',
+        autocommit = 1, completion_type = 'NO_CHAIN', time_zone = '+00:00', sql_safe_updates = 0,
         sql_big_selects = 1, sql_select_limit = 18446744073709551615, wait_timeout = 600,
         @judged_flush = @@global.innodb_flush_log_at_trx_commit
       """;

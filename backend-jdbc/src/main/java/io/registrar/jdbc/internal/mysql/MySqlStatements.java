@@ -86,7 +86,7 @@ final class MySqlStatements {
       // update would leave that lock to a client that may be suspended.
       case RENEW_LEASE ->
           """
-          select cast(expires_at as binary) from registrar_lease where name = :name into @lease_end;
+          select cast(expires_at as binary) into @lease_end from registrar_lease where name = :name;
           update registrar_lease set expires_at = greatest(
             utc_timestamp(6) + interval :millis * 1000 microsecond,
             if(cast(expires_at as binary) = @lease_end,
@@ -100,17 +100,22 @@ final class MySqlStatements {
           update registrar_lease set expires_at = '1970-01-01'
           where name = :name and term = :term and cast(expires_at as binary) = :seen and\s"""
               + WRITABLE;
-      // Without "ignore", a column that has no default would be an error even here.
+      // Leaving out a column that has no default causes a warning even here, and without "ignore"
+      // an error.
       case TRY_RIGHTS ->
           """
-          explain insert ignore into registrar_lease (name) select name from registrar_lease where false;
+          explain insert ignore into registrar_lease (name, term, holder, address, expires_at)
+            select name, term, holder, address, expires_at from registrar_lease where false;
           explain update registrar_lease set term = term where false;
           explain update registrar_head set version = version where false;
-          explain insert ignore into registrar_epoch (name) select name from registrar_epoch where false;
+          explain insert ignore into registrar_epoch (name, epoch, version, owner, acquired_at, timeline)
+            select name, epoch, version, owner, acquired_at, timeline from registrar_epoch where false;
           explain delete from registrar_epoch where false;
-          explain insert ignore into registrar_record (name) select name from registrar_record where false;
+          explain insert ignore into registrar_record (name, kind, id, value)
+            select name, kind, id, value from registrar_record where false;
           explain delete from registrar_record where false;
-          explain insert ignore into registrar_journal (name) values ('');
+          explain insert ignore into registrar_journal (name, slot, version, previous_mark, changed)
+            values ('', 0, 0, '', '');
           explain delete from registrar_journal where false""";
       case BEGIN_SNAPSHOT ->
           "set transaction isolation level repeatable read; start transaction read only";
