@@ -55,7 +55,7 @@ public final class AdminServer implements AutoCloseable {
    *
    * @throws IllegalArgumentException if an option is unknown or malformed, or if the port would be
    *     open to other machines without logins and the options do not say so
-   * @throws IOException if the port is in use
+   * @throws IOException if the port is in use, or no interface has the address
    */
   public static AdminServer start(LeaderElector elector, Map<String, String> options)
       throws IOException {

@@ -3,7 +3,9 @@ package io.registrar.leader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.Progress;
@@ -121,6 +123,17 @@ class ElectorCrashPortTest {
           .isInstanceOf(UncheckedIOException.class)
           .hasMessageContainingAll("cannot listen at " + address, "0 for any");
     }
+  }
+
+  @Test
+  void anAddressThatNoInterfaceHasIsNamedAsTheCause() {
+    Throwable failure =
+        catchThrowable(() -> on(memory::open).crashDetection("203.0.113.77:0").start().close());
+    assumeTrue(failure != null, "this system binds any address (ip_nonlocal_bind)");
+    assertThat(failure)
+        .isInstanceOf(UncheckedIOException.class)
+        .hasMessageContainingAll("cannot listen at 203.0.113.77:0", "no interface")
+        .hasMessageNotContaining("0 for any");
   }
 
   private ElectorBuilder on(StorageSource storage) {

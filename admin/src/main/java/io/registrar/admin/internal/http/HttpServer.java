@@ -8,6 +8,7 @@ import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.internal.Causes;
+import io.registrar.internal.ThisMachine;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
@@ -91,14 +92,23 @@ public final class HttpServer implements AutoCloseable {
     String host = listen.ip().getHostAddress();
     try {
       javalin.start(host, listen.port());
-    } catch (JavalinBindException e) {
-      throw new IOException("the port is in use, or not allowed", e);
     } catch (JavalinException e) {
-      throw new IOException(Causes.message(e), e);
+      throw new IOException(whyNotStarted(e), e);
     }
     access.tls().ifPresent(tls -> tls.warnOfExpiry(Instant.now()));
     String scheme = access.plain() == AccessRules.Plain.REFUSED ? "https" : "http";
     return URI.create(scheme + "://" + ListenFlags.inUrl(listen.ip()) + ":" + javalin.port());
+  }
+
+  /** Javalin's own message calls the port taken, whatever the system has said. */
+  private String whyNotStarted(JavalinException failure) {
+    String system = Causes.message(Causes.find(failure, Throwable.class).orElse(failure));
+    if (ThisMachine.lacks(listen.ip())) {
+      return ThisMachine.LACKS_ADDRESS + " (" + system + ")";
+    }
+    return failure instanceof JavalinBindException
+        ? "the port is in use, or not allowed (" + system + ")"
+        : Causes.message(failure);
   }
 
   /** Stops accepting requests, waits for those in flight, and shuts down. Idempotent. */

@@ -2,6 +2,7 @@ package io.registrar.log.internal.transport;
 
 import io.registrar.internal.Causes;
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.ThisMachine;
 import io.registrar.internal.ThrottledLog;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -76,8 +77,9 @@ final class PeerServer {
     if (listen.isUnresolved() || !ThisMachine.lacks(listen.getAddress())) {
       return "";
     }
-    return "; no interface of this machine has that address. Correct it, or, if it is forwarded"
-        + " to this machine, set "
+    return "; "
+        + ThisMachine.LACKS_ADDRESS
+        + ". Correct it, or, if it is forwarded to this machine, set "
         + options.spelling().apply("log_listen")
         + " to an address that the machine has, or to 0.0.0.0:"
         + listen.getPort()

@@ -2,6 +2,7 @@ package io.registrar.log.internal.transport;
 
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.ThisMachine;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.paxos.Bytes;

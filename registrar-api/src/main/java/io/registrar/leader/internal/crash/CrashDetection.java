@@ -3,11 +3,13 @@ package io.registrar.leader.internal.crash;
 import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OwnNameAddress;
+import io.registrar.internal.ThisMachine;
 import io.registrar.record.Records;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -80,16 +82,17 @@ public final class CrashDetection implements AutoCloseable {
   }
 
   private static LeaderPort listen(HostAndPort address) {
+    String remedy =
+        "give an address of this machine, and a port that nothing else uses or 0 for any";
     try {
-      return LeaderPort.open(address.lookUp());
+      InetSocketAddress found = address.lookUp();
+      if (ThisMachine.lacks(found.getAddress())) { // some systems bind it all the same
+        remedy = ThisMachine.LACKS_ADDRESS + ". Correct it, or start once the network is up";
+      }
+      return LeaderPort.open(found);
     } catch (IOException | UnsupportedAddressTypeException e) {
       throw new UncheckedIOException(
-          "crash detection cannot listen at "
-              + address
-              + " ("
-              + e
-              + "); give an address of this machine, and a port that nothing else uses or 0 for"
-              + " any",
+          "crash detection cannot listen at " + address + " (" + e + "); " + remedy,
           e instanceof IOException cause ? cause : new IOException(e));
     }
   }

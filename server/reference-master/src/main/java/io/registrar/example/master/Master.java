@@ -8,6 +8,7 @@ import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.http.ExposureWarning;
 import io.registrar.example.master.metric.AgentMeters;
 import io.registrar.internal.Causes;
+import io.registrar.internal.ThisMachine;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
@@ -155,7 +156,10 @@ final class Master implements AutoCloseable {
               + listen.port()
               + ": "
               + Causes.message(e)
-              + "; give a free port (0 for any)",
+              + (ThisMachine.lacks(listen.ip())
+                  ? "; correct --ip, or start the master once the network is up. If the address is"
+                      + " forwarded to this machine, give it as --advertise_ip, with --ip=0.0.0.0"
+                  : "; give a free port (0 for any)"),
           e);
     }
   }

@@ -2,6 +2,8 @@ package io.registrar.example.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.registrar.Witness;
 import io.registrar.spi.StorageCatalog;
@@ -85,6 +87,19 @@ class StartTest {
           .hasMessageContaining("in use");
     }
     start(directory).close();
+  }
+
+  @Test
+  void anAddressThatNoInterfaceHasIsNotCalledAPortInUse() {
+    for (String ip : List.of("203.0.113.77", "2001:db8::77")) {
+      String[] flags = {"--registry=faulty", "--work_dir=" + directory, "--ip=" + ip};
+      Throwable failure = catchThrowable(() -> RunningMaster.start(CATALOG, flags).close());
+      assumeTrue(failure != null, "this system binds any address (ip_nonlocal_bind)");
+      assertThat(failure)
+          .isInstanceOf(CannotStartException.class)
+          .hasMessageContainingAll("no interface of this machine has that address", "correct --ip")
+          .hasMessageNotContainingAny("in use", "free port");
+    }
   }
 
   @Test
