@@ -48,6 +48,7 @@ final class LogMembers {
     InetSocketAddress endpoint = MemberAddresses.requireUsable(member, address);
     Membership now = membership();
     if (now.at(member).isPresent()) {
+      // The command 'member add' knows this refusal by its words up to the semicolon.
       throw new UnavailableException(
           "member " + id + " is already a voter; remove it first, or choose another id");
     }

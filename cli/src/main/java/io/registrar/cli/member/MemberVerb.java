@@ -10,6 +10,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -35,6 +36,9 @@ public final class MemberVerb extends MasterVerb {
 
   /** The master tries for two minutes to give a member an address, before it says why it cannot. */
   private static final Duration ADDRESS_TIMEOUT = MasterClient.RESPONSE_TIMEOUT.plusMinutes(2);
+
+  /** How the masters of all releases refuse to add a voter, at whichever address. */
+  private static final String ALREADY_A_VOTER = " is already a voter";
 
   public MemberVerb() {
     super("list, add, promote, move or remove", "registrar member list");
@@ -130,7 +134,8 @@ public final class MemberVerb extends MasterVerb {
       name = "add",
       description = {
         "Announces a new member's address, and prints the flags to start it with.",
-        "The member is a non-voting learner until it is promoted."
+        "The member is a non-voting learner until it is promoted.",
+        "Succeeds without a change if it is already a voter at that address."
       })
   int add(
       @Parameters(paramLabel = "ID@HOST:PORT", description = "The new member's id and address.")
@@ -145,7 +150,19 @@ public final class MemberVerb extends MasterVerb {
               + "'");
     }
     int id = id("add", place.substring(0, at));
-    JsonNode answer = client(ADDRESS_TIMEOUT).ask("PUT", "/members/" + id, address(place, at));
+    JsonNode answer;
+    try {
+      answer = client(ADDRESS_TIMEOUT).ask("PUT", "/members/" + id, address(place, at));
+    } catch (CannotRunException refusal) {
+      String voter = "member " + id + ALREADY_A_VOTER;
+      String address = place.substring(at + 1);
+      if (!String.valueOf(refusal.getMessage()).startsWith(voter)
+          || roster().filter(it -> it.votesAt(id, address)).isEmpty()) {
+        throw refusal;
+      }
+      out().println(voter + " at " + address + "; nothing had to be done");
+      return ExitStatus.OK.status();
+    }
     out().println("Start the new member with these flags; give the last one to every other member");
     out().println("at its next start:");
     String flags = answer.path("flags").asText();
@@ -202,7 +219,7 @@ public final class MemberVerb extends MasterVerb {
               description = "How long to wait. Default: ${DEFAULT-VALUE}")
           int seconds)
       throws CannotRunException, InterruptedException {
-    change("promote", "POST", id, "/promote", seconds);
+    change("POST", checked("promote", id, seconds) + "/promote", seconds);
     out().println("member " + id + " is now a voter");
     return ExitStatus.OK.status();
   }
@@ -217,20 +234,46 @@ public final class MemberVerb extends MasterVerb {
               description = "How long to wait. Default: ${DEFAULT-VALUE}")
           int seconds)
       throws CannotRunException, InterruptedException {
-    change("remove", "DELETE", id, "", seconds);
-    out().println("member " + id + " is no longer a voter; it can be stopped");
+    int member = checked("remove", id, seconds);
+    Optional<Roster> before = roster();
+    // Sent whatever the list says, since without a leader that may be stale.
+    change("DELETE", String.valueOf(member), seconds);
+    if (before.isEmpty() || before.get().votes(member)) {
+      out().println("member " + id + " is no longer a voter; it can be stopped");
+    } else if (before.get().has(member)) {
+      out().println("member " + id + " is a learner, so nothing had to be done; it can be stopped");
+    } else {
+      out().println("there is no member " + id + "; nothing had to be done");
+    }
     return ExitStatus.OK.status();
   }
 
-  private void change(String command, String method, String id, String suffix, int seconds)
-      throws CannotRunException, InterruptedException {
+  /** Empty if the list is refused, as it is to a caller who may change members but not read. */
+  private Optional<Roster> roster() throws CannotRunException, InterruptedException {
+    MasterClient client = client();
+    try {
+      return Optional.of(
+          new Roster(client.ask("GET", "/members", BodyPublishers.noBody()).path("members")));
+    } catch (CannotRunException e) {
+      LoggerFactory.getLogger(MemberVerb.class).debug("the change goes without the list", e);
+      return Optional.empty();
+    }
+  }
+
+  /** Checks the arguments of a change, and returns the member's id. */
+  private int checked(String command, String id, int seconds) {
     if (seconds < 1 || seconds > 3600) {
       throw misused(command, "--seconds must be 1 to 3600; got " + seconds);
     }
+    return id(command, id);
+  }
+
+  private void change(String method, String path, int seconds)
+      throws CannotRunException, InterruptedException {
     client()
         .askAndFollow(
             method,
-            "/members/" + id(command, id) + suffix + "?seconds=" + seconds,
+            "/members/" + path + "?seconds=" + seconds,
             Duration.ofSeconds(seconds),
             sentence -> out().println(sentence));
   }

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verb against a server that answers as a master does. */
 class MemberVerbTest {
@@ -59,8 +61,16 @@ class MemberVerbTest {
     logins.add(
         String.valueOf(
             exchange.getRequestHeaders().getOrDefault("Authorization", List.of("none")).get(0)));
-    if (request.startsWith("GET")) {
+    if (request.startsWith("GET") && members.isEmpty()) {
+      send(exchange, 401, "{\"error\":\"reads need a login\"}");
+    } else if (request.startsWith("GET")) {
       send(exchange, 200, "{\"members\":[" + members + "]}");
+    } else if (request.startsWith("PUT /members/6")) {
+      send(exchange, 409, "{\"error\":\"member 6 is already a voter; remove it first\"}");
+    } else if (request.startsWith("PUT /members/3")) {
+      send(exchange, 503, "{\"error\":\"nobody leads\"}");
+    } else if (request.startsWith("DELETE /members/6")) {
+      send(exchange, 200, "{\"done\":true}\n");
     } else if (request.startsWith("PUT")) {
       send(exchange, 200, "{\"flags\":\"--log_replica_id=4\"}");
     } else if (request.startsWith("POST /members/5")) {
@@ -133,6 +143,50 @@ class MemberVerbTest {
     assertThat(run(standby, "add", "4@h4:4")).isEqualTo(ExitStatus.OK.status());
     assertThat(asked).containsExactly("PUT /members/4{\"address\":\"h4:4\"}");
     assertThat(out.toString()).contains("--log_replica_id=4", "registrar member promote 4");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"voter, h6:6, h6:6", "coordinator, h6:6, H6:6", "voter, [::1]:6, ::1:6"})
+  void addingAVoterAtItsOwnAddressSucceeds(String role, String listed, String given) {
+    members = six(role, listed);
+    assertThat(run(standby, "add", "6@" + given)).isEqualTo(ExitStatus.OK.status());
+    assertThat(out.toString().lines())
+        .containsExactly("member 6 is already a voter at " + given + "; nothing had to be done");
+    assertThat(err.toString()).isEmpty();
+  }
+
+  @Test
+  void addingAVoterAtAnotherOrAnUnknownAddressIsRefused() {
+    for (String listed : List.of(six("voter", "h6:7"), six("voter", "h7:6"), members, "")) {
+      members = listed;
+      assertThat(run(leader, "add", "6@h6:6")).isEqualTo(ExitStatus.CANNOT_RUN.status());
+    }
+    assertThat(err.toString()).contains("already a voter").doesNotContain("login");
+    assertThat(out.toString()).isEmpty();
+  }
+
+  @Test
+  void aListThatMayBeStaleHidesNoOtherRefusal() {
+    assertThat(run(leader, "add", "3@h3:3")).isEqualTo(ExitStatus.CANNOT_RUN.status());
+    assertThat(err.toString()).contains("nobody leads");
+  }
+
+  @Test
+  void aRemovalSaysWhetherThereWasAVoter() {
+    for (String listed : List.of(members, six("learner", "h6:6"), six("voter", "h6:6"), "")) {
+      members = listed;
+      assertThat(run(standby, "remove", "6")).isEqualTo(ExitStatus.OK.status());
+    }
+    assertThat(out.toString().lines())
+        .containsExactly(
+            "there is no member 6; nothing had to be done",
+            "member 6 is a learner, so nothing had to be done; it can be stopped",
+            "member 6 is no longer a voter; it can be stopped",
+            "member 6 is no longer a voter; it can be stopped");
+  }
+
+  private static String six(String role, String address) {
+    return "{\"id\":6,\"role\":\"" + role + "\",\"address\":\"" + address + "\"}";
   }
 
   @Test
