@@ -165,7 +165,8 @@ public final class AccessFlags {
         : Causes.message(e);
   }
 
-  static StorageOption<Boolean> flag(String name, String description) {
+  /** An option that is false unless it is given. */
+  public static StorageOption<Boolean> flag(String name, String description) {
     return StorageOption.of(name, "true|false", description, AccessFlags::readBoolean)
         .orElse("false");
   }

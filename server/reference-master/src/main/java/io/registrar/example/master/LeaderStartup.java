@@ -46,6 +46,9 @@ final class LeaderStartup {
                             Witness.in(directory, name))); // one file, whatever the registry's name
     flags.operationLimit().ifPresent(limit -> builder.options(it -> it.operationLimit(limit)));
     flags.election().crashDetection().ifPresent(builder::crashDetection);
+    if (flags.election().neverLeads()) {
+      builder.neverLead();
+    }
     // Staying up is of use only if the port takes the repair.
     return flags.admin().repairs() == AdminSettings.Repairs.ALLOWED
         ? builder

@@ -256,6 +256,19 @@ class StandbyTest {
   }
 
   @Test
+  void aMasterThatNeverLeadsLeavesAVacantLeadToALaterOne() throws Exception {
+    second = start("--never_lead");
+    await().atMost(SOON).until(() -> second.get("/health/in-order").status() == 200);
+    assertThat(second.get("/status").json().path("neverLeads").asBoolean()).isTrue();
+    assertThat(second.get("/health/ready").status()).isEqualTo(503);
+
+    first = start("--never_lead=false").awaitLeads();
+    await().atMost(SOON).until(() -> second.put("/agents/a", AGENT).status() == 307);
+    assertThat(second.put("/agents/a", AGENT).headers().get("Location"))
+        .containsExactly(first.address() + "/agents/a");
+  }
+
+  @Test
   void theAdvertisedAddressIsWhatOthersAreTold() throws Exception {
     first = start("--advertise_ip=192.0.2.8", "--advertise_port=80").awaitLeads();
     second = start();

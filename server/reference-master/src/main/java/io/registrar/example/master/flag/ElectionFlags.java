@@ -1,5 +1,6 @@
 package io.registrar.example.master.flag;
 
+import io.registrar.admin.internal.config.AccessFlags;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.spi.StorageOption;
@@ -13,9 +14,13 @@ import java.util.Optional;
  * @param copyAge the age at which a standby refreshes its copy of the records
  * @param afterLostLead what the master does after losing leadership
  * @param crashDetection where its port listens; empty if it is off
+ * @param neverLeads whether the master stays out of the election for good
  */
 public record ElectionFlags(
-    Duration copyAge, AfterLostLead afterLostLead, Optional<String> crashDetection) {
+    Duration copyAge,
+    AfterLostLead afterLostLead,
+    Optional<String> crashDetection,
+    boolean neverLeads) {
   static final StorageOption<Duration> COPY_AGE =
       StorageOption.duration(
               "standby_copy_age",
@@ -39,10 +44,20 @@ public record ElectionFlags(
               + " zookeeper. After a comma, the address that they connect to, if it differs.",
           text -> CrashAddress.parse(text).toString());
 
-  static final List<StorageOption<?>> OPTIONS = List.of(COPY_AGE, AFTER_LOST_LEAD, CRASH_DETECTION);
+  static final StorageOption<Boolean> NEVER_LEAD =
+      AccessFlags.flag(
+          "never_lead",
+          "Never stand for election, even if no other master is left. The master still serves"
+              + " reads, and votes on the replicated log.");
+
+  static final List<StorageOption<?>> OPTIONS =
+      List.of(COPY_AGE, AFTER_LOST_LEAD, CRASH_DETECTION, NEVER_LEAD);
 
   static ElectionFlags read(FlagTexts texts) {
     return new ElectionFlags(
-        texts.get(COPY_AGE), texts.get(AFTER_LOST_LEAD), texts.find(CRASH_DETECTION));
+        texts.get(COPY_AGE),
+        texts.get(AFTER_LOST_LEAD),
+        texts.find(CRASH_DETECTION),
+        texts.get(NEVER_LEAD));
   }
 }
