@@ -32,7 +32,7 @@ final class Abstention {
 
   private static final String NEW_DISK =
       "; if that instance has a new disk, only a leader can admit it, so restart this one without"
-          + " neverLead() or registrar.never-lead until that one is in order";
+          + " neverLead(), registrar.never-lead or --never_lead until that one is in order";
 
   private final ElectorState state;
   private final StepDownSignal stepDownSignal;

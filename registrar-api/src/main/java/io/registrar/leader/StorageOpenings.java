@@ -61,7 +61,7 @@ final class StorageOpenings {
     if (state.neverLeads() && opened.election().isEmpty()) {
       opened.close();
       throw new IllegalArgumentException(
-          "it has no election, so no other master could lead it; leave out neverLead() or registrar.never-lead");
+          "it has no election, so no other master could lead it; leave out neverLead(), registrar.never-lead or --never_lead");
     }
     if (state.standing().has(Trouble.Kind.LAST_ATTEMPT_FAILED)) {
       LOG.info("the storage is open");

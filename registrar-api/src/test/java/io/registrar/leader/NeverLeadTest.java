@@ -68,7 +68,7 @@ class NeverLeadTest {
       assertThat(web.warnings().toString()).doesNotContain("disk");
       await().atMost(SOON).until(() -> member.warnings().toString().contains("no leader"));
       assertThat(member.warnings().toString())
-          .contains("new disk", "without neverLead() or registrar.never-lead");
+          .contains("new disk", "without neverLead(), registrar.never-lead or --never_lead");
       assertThat(web.health().isInOrder()).isTrue();
       try (var worker = worker()) {
         await()
