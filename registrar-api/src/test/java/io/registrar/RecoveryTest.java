@@ -42,6 +42,28 @@ class RecoveryTest {
   private ScriptedStorage storage = new ScriptedStorage(Capability.DURABLE);
 
   @Test
+  void onlyTheCreationOfALastingRegistryIsLogged() throws Exception {
+    RegistrarOptions witnessed =
+        RegistrarOptions.leading(new MasterInfo("m", "", "", ""))
+            .witness(Witness.in(work, "scripted"))
+            .build();
+    try (CapturedLog log = new CapturedLog("io.registrar.internal.recovery.Recovery")) {
+      Registrar.recover(new ScriptedStorage(), witnessed).close();
+      Registrar.recover(storage, witnessed).close();
+      Registrar.recover(storage, witnessed).close();
+      try (Snapshot created = storage.read(TIMEOUT)) {
+        assertThat(log.lines())
+            .filteredOn(line -> line.contains(work.toString()))
+            .singleElement()
+            .asString()
+            .startsWith(
+                "INFO created the new, empty registry " + RegistryHead.of(created).registry())
+            .contains("the storage scripted", "mounted");
+      }
+    }
+  }
+
+  @Test
   void aRecordChangedBehindItsBackIsNamed() throws Exception {
     admitThree();
     tamper(

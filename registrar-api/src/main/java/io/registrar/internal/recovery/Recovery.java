@@ -17,6 +17,7 @@ import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.record.SetAside;
 import io.registrar.spi.Batch;
+import io.registrar.spi.Capability;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.Floor;
@@ -137,7 +138,7 @@ public final class Recovery {
       Records records = fetched.records();
       Duration took = Duration.ofNanos(System.nanoTime() - mark.nanos());
       setup.observer().recovered(took, records.size(), records.sizeBytes());
-      Recovered led = lead(session, fetched, fetched.header().takenOver(session.epoch(), found));
+      Recovered led = lead(session, fetched, found);
       setup.latest().read(mark, led.registry(), new HeaderLineage(led.header()));
       return start.apply(led);
     } catch (StorageException | UnfitRegistryException | RuntimeException | Error e) {
@@ -194,8 +195,9 @@ public final class Recovery {
             snapshot, () -> reading(() -> SharedArrays.next(snapshot)), registryValidation, setup);
   }
 
-  private Recovered lead(StorageSession session, FetchedRegistry fetched, RegistryHeader taken)
+  private Recovered lead(StorageSession session, FetchedRegistry fetched, long found)
       throws StorageException, UnfitRegistryException {
+    RegistryHeader taken = fetched.header().takenOver(session.epoch(), found);
     LossEntries losses = LossEntries.addTo(setUnreadAside(session, fetched, taken), taken, options);
     Records named = losses.records().with(MasterInfo.TYPE, options.master());
     Records led =
@@ -216,12 +218,33 @@ public final class Recovery {
     }
     Batch batch = first.put(key, led.bytes(key).orElseThrow()).build();
     long version = writing(() -> session.commit(batch, options.storeTimeout()));
+    if (found == 0) {
+      logCreation(noted);
+    }
     Registry registry = new Registry(version, session.epoch(), led);
     FormatUpgrader formats = new FormatUpgrader(storage);
     writing(() -> formats.follow(noted.level(), options.storeTimeout()));
     WitnessUpdater witness =
         onWitness(() -> WitnessUpdater.start(noted, registry, storage, options, setup.directory()));
     return new Recovered(session, registry, noted, fetched.unknownFields(), formats, witness);
+  }
+
+  /** A storage that forgets begins empty at every start, and so does each standby's warm-up. */
+  private void logCreation(RegistryHeader header) {
+    if (storage.capabilities().contains(Capability.DURABLE)) {
+      LOG.info(
+          "created the new, empty registry {} in {}. If you expected records, stop this master, and"
+              + " check that its volume is mounted and that its options name the right storage",
+          header.registry(),
+          options.witness().map(Recovery::place).orElseGet(() -> storage.getClass().getName()));
+    }
+  }
+
+  private static String place(Witness witness) {
+    return "the storage "
+        + witness.backend()
+        + ", with the work directory "
+        + witness.file().toAbsolutePath().getParent();
   }
 
   /** Uses one commit per record, so that no batch exceeds the storage's limits. */
