@@ -7,6 +7,7 @@ import io.registrar.log.internal.runtime.SurvivingLog;
 import io.registrar.log.node.Pace;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.StorageSession;
+import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two of three members are lost for good, and a person lets the third one go on alone. */
 @Timeout(240)
@@ -72,6 +76,52 @@ class QuorumLossTest {
     }
     assertThatThrownBy(() -> SurvivingLog.read(root.resolve("nowhere")))
         .hasMessageContaining("nowhere holds no log of this program");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  @Tag("slow")
+  void aLearnerKeepsTheRecordsOfLostVoters(int voters) throws Exception {
+    int[] all = IntStream.rangeClosed(1, voters).toArray();
+    long epoch;
+    try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
+      for (int id : all) {
+        ensemble.open(id, all);
+      }
+      StorageSession session = EnsembleTest.lead(ensemble.member(1));
+      epoch = session.epoch();
+      EnsembleTest.put(session, "kept", "1");
+      LogStorage learner = ensemble.open(4, 1, 4);
+      Deadline.after(CALL).await("it has learned", () -> learner.stateMachine().version() == 1);
+      assertThat(learner.log().status().votes()).isFalse();
+    }
+
+    SurvivingLog.read(root.resolve("m4").resolve("registry.log")).forceNewEnsemble();
+
+    try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
+      LogStorage alone = ensemble.open(4, 4);
+      StorageSession session = EnsembleTest.lead(alone);
+      assertThat(session.epoch()).isGreaterThan(epoch);
+      EnsembleTest.put(session, "later", "2");
+      ensemble.open(5, 4, 5);
+      alone.promoteMember(5, CALL, sentence -> {});
+      assertThat(EnsembleTest.records(ensemble.member(5).read(CALL)))
+          .containsOnlyKeys("kept", "later");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aRemovedMembersLogIsRefused() throws Exception {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
+      EnsembleTest.put(EnsembleTest.lead(ensemble.member(1)), "a", "1");
+      EnsembleTest.awaitVote(ensemble.member(2));
+      EnsembleTest.awaitVote(ensemble.member(3));
+      ensemble.member(1).removeMember(3, CALL, sentence -> {});
+      Deadline.after(CALL).await("it stops", () -> ensemble.member(3).log().status().hasEnded());
+    }
+    assertThatThrownBy(() -> SurvivingLog.read(root.resolve("m3").resolve("registry.log")))
+        .hasMessageContaining("member 3 has left it");
   }
 
   @Test

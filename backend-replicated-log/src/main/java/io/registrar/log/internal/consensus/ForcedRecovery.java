@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /**
  * Rewrites one member's log after a majority is permanently lost and an operator chooses to
  * continue. The result is the log of a new ensemble, with the same entries and this member as its
- * only voter.
+ * only voter. The member may have been a learner, whose log is the last if every voter is lost.
  *
  * <ol>
  *   <li>An entry accepted after the last chosen one is kept: it may have been chosen and
@@ -70,7 +70,7 @@ public final class ForcedRecovery {
       }
       rules.apply(at, entry.content());
     }
-    requireVoterWithPeers();
+    requireMemberWithPeers();
   }
 
   /**
@@ -83,15 +83,19 @@ public final class ForcedRecovery {
     return new ForcedRecovery(stored);
   }
 
-  private void requireVoterWithPeers() {
+  private void requireMemberWithPeers() {
     Membership voters = rules.membership();
-    if (voters.at(member.id()).isEmpty()) {
+    boolean isListed = voters.at(member.id()).isPresent();
+    if (!isListed && restored.retired.isPresent()) {
       throw new IllegalArgumentException(
-          "member " + member.id().value() + " does not vote in it; use the log of one that does");
+          "member "
+              + member.id().value()
+              + " has left it, and lacks the later commits; use the log of another member, or if"
+              + " none has one, restore a backup");
     }
     // A log that gave way to another may hold the only copy, if the other was a stale one.
     boolean gaveWay = restored.retired.equals(Optional.of(StopReason.FOUNDED_ALONE));
-    if (voters.voters().size() == 1 && !gaveWay) {
+    if (isListed && voters.voters().size() == 1 && !gaveWay) {
       throw new IllegalArgumentException(
           "member " + member.id().value() + " is its only member already; just start it");
     }
@@ -173,6 +177,12 @@ public final class ForcedRecovery {
     Membership now = rules.membership();
     Position at = through;
     for (MemberId lost : List.copyOf(now.voters().keySet())) {
+      if (now.voters().size() == 1 && now.at(self.id()).isEmpty()) {
+        // A learner joins last but one: a membership is never empty, and may have been full.
+        at = at.next();
+        now = now.with(self, at);
+        steps.add(now);
+      }
       at = at.next();
       now = lost.equals(self.id()) ? now.with(self, at) : now.without(lost, at);
       steps.add(now);
