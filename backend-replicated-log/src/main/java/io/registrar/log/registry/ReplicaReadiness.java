@@ -170,7 +170,8 @@ final class ReplicaReadiness {
           + "' to make it one, or stop it";
     }
     return "its disk is new, or was lost: it fetches the log from the other members, and"
-        + " votes once they have admitted it, which takes a majority that kept its disks";
+        + " votes once they have admitted it, which takes a majority that kept its disks. If it"
+        + " should have a log, check that its volume is mounted";
   }
 
   /**
@@ -192,7 +193,8 @@ final class ReplicaReadiness {
       case SUPERSEDED -> "another process was started on a copy of its directory; stop one of them";
       case FOUNDED_ALONE ->
           "it has created its own log, but is a member of another, and only one of them may be"
-              + " led. Its records are intact, and may be the only copy: delete nothing. To keep"
+              + " led. Its records are intact, and may be the only copy: delete nothing. If its"
+              + " volume is not mounted, mount it, and start this master again. To keep"
               + " this log, as after a restore, stop the other members, move aside their"
               + " replicated_log directories, .ensemble files and witnesses, run 'registrar log recover"
               + " --the-others-are-lost-for-good' on this log's directory, and start this master."
@@ -200,8 +202,10 @@ final class ReplicaReadiness {
               + " .ensemble file and the witness, and start this master with "
               + spelling.of("log_members");
       case LOST_ALONE ->
-          "it is the only member, and its log is gone; restore its directory from a backup,"
-              + " or, to start with an empty log, move away that directory and its .ensemble file";
+          "it is the only member, and its log is gone. If its volume is not mounted, mount it."
+              + " Otherwise restore its directory from a backup, or, to begin a new log, leave out "
+              + spelling.of("log_auto_initialize")
+              + "=false, and move away that directory and its .ensemble file";
     };
   }
 }

@@ -100,8 +100,10 @@ class StoppedMemberTest {
       assertThatThrownBy(() -> ReplicatedLogStorageProvider.open(alone, OptionSpelling.FLAGS, CALL))
           .isInstanceOf(DamagedException.class)
           .hasMessageEndingWith(
-              "its log is gone; restore its directory from a backup, or, to start with an"
-                  + " empty log, move away that directory and its .ensemble file");
+              "its log is gone. If its volume is not mounted, mount it. Otherwise restore its"
+                  + " directory from a backup, or, to begin a new log, leave out"
+                  + " --log_auto_initialize=false, and move away that directory and its .ensemble"
+                  + " file");
     }
     moveAway(alone.directory());
     Files.move(backup, alone.directory());

@@ -70,11 +70,14 @@ public final class RecoverVerb implements Callable<Integer> {
         out()
             .println(
                 "start a lost one on its old directory again: two of them would be a majority");
-        out().println("of the old log. Empty their directories, then add them as new members.");
+        out().println("of the old log. Move their files aside, then add them as new members.");
       } else {
         out().println("Dry run: nothing was written. This member would become the only one. If no");
         out().println("other survivor has a higher version, and a majority is permanently lost,");
-        out().println("run this again with --the-others-are-lost-for-good.");
+        out().println("run this again with --the-others-are-lost-for-good. First check that the");
+        out()
+            .println(
+                "others' volumes are not merely unmounted: the old log would return with them.");
       }
       return ExitStatus.OK.status();
     } catch (IOException e) {

@@ -15,6 +15,7 @@ import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.tck.fault.FileDamage;
+import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +88,21 @@ class LogVerbTest {
   }
 
   @Test
+  @Tag("slow")
+  void recoverAsksAboutTheMountsAndAdvisesNoDeletion(@TempDir Path other) throws Exception {
+    String members = "1@127.0.0.1:" + FreePorts.next() + ",2@127.0.0.1:" + FreePorts.next();
+    try (Storage first = open(work, Map.of("log_members", members));
+        Storage second = open(other, Map.of("log_members", members, "log_replica_id", "2"))) {
+      first.acquire("test", Floor.NONE, SOON).close();
+      second.read(SOON).close();
+    }
+    assertThat(run("recover", "--dry_run", log())).isZero();
+    assertThat(out.toString()).contains("volumes are not merely unmounted");
+    assertThat(run("recover", "--the_others_are_lost_for_good", log())).isZero();
+    assertThat(out.toString()).contains("Move their files aside");
+  }
+
+  @Test
   void recoveringFollowsALink() throws Exception {
     open().close();
     Path link = Files.createSymbolicLink(work.resolve("link"), Path.of(log()));
@@ -97,9 +114,7 @@ class LogVerbTest {
 
   /** A storage of one member, after two commits. */
   private Storage open() throws Exception {
-    StorageProvider provider = StorageCatalog.discover().named("replicated_log");
-    Storage storage =
-        provider.open(StorageSettings.read(provider, RegistryName.DEFAULT, work, Map.of()), SOON);
+    Storage storage = open(work, Map.of());
     StorageSession session = storage.acquire("test", Floor.NONE, SOON);
     session.snapshot().close();
     for (int i = 0; i < 2; i++) {
@@ -108,6 +123,12 @@ class LogVerbTest {
           SOON);
     }
     return storage;
+  }
+
+  private static Storage open(Path directory, Map<String, String> options) throws Exception {
+    StorageProvider provider = StorageCatalog.discover().named("replicated_log");
+    return provider.open(
+        StorageSettings.read(provider, RegistryName.DEFAULT, directory, options), SOON);
   }
 
   private String log() {

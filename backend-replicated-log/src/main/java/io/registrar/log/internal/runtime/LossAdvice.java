@@ -13,15 +13,21 @@ import java.util.function.UnaryOperator;
  * that {@code registrar status} prints it once for all that agree.
  */
 final class LossAdvice {
-  private static final String WAYS_OUT =
-      " an old disk back if you can, or else follow \"A lost majority\" in the runbook";
+  /** A bare mount point looks like a new disk, and the old log would return at the next boot. */
+  private static final String MOUNTS =
+      "First check that each volume is mounted; if one is not, stop its master, mount it, and"
+          + " start the master again.";
 
   private LossAdvice() {}
 
   static String of(Loss loss, UnaryOperator<String> spelling) {
     return switch (loss.finding()) {
       case MAJORITY_LOST ->
-          LostDisks.ADVICE + "the log's majority is lost. " + count(loss) + " Bring" + WAYS_OUT;
+          LostDisks.ADVICE
+              + "the log's majority is lost. "
+              + count(loss)
+              + " If the disks are gone, bring"
+              + waysOut(loss);
       case VOTERS_UNHEARD ->
           LostDisks.ADVICE
               + "start or reconnect "
@@ -29,7 +35,7 @@ final class LossAdvice {
               + ", which may know of a later change of members. "
               + count(loss)
               + " Only if no further member can be started, bring"
-              + WAYS_OUT;
+              + waysOut(loss);
       case UNCONFIRMED ->
           LostDisks.UNCONFIRMED
               + "ask "
@@ -37,7 +43,7 @@ final class LossAdvice {
               + " with 'registrar status', since a member without a vote cannot be sure. "
               + count(loss)
               + " Only if that is confirmed, bring"
-              + WAYS_OUT;
+              + waysOut(loss);
       case STRANGERS_UNHEARD ->
           LostDisks.DOUBT
               + "start or reconnect "
@@ -52,9 +58,22 @@ final class LossAdvice {
           LostDisks.ADVICE
               + "there was a log, but none of "
               + members(loss.voters())
-              + " has it now. Bring an old disk back if you can, or else restore a backup, as"
+              + " has it now. "
+              + MOUNTS
+              + " If the disks are gone, bring an old disk back if you can, or else restore a"
+              + " backup, as"
               + " \"Every log is lost\" in the runbook describes";
     };
+  }
+
+  /** Some member has a log, or the finding would be another. It need not be a voter. */
+  private static String waysOut(Loss loss) {
+    return " an old disk back if you can, or else "
+        + (loss.renewed().equals(loss.voters())
+            ? "keep the records of a member without a vote, such as a learner: follow \"Every"
+                + " voter is lost\""
+            : "follow \"A lost majority\"")
+        + " in the runbook";
   }
 
   private static String count(Loss loss) {
@@ -68,7 +87,8 @@ final class LossAdvice {
 
   static String withoutVote(List<MemberId> renewed) {
     return members(renewed)
-        + " cannot vote, after starting on a new, emptied, damaged or rolled-back disk.";
+        + " cannot vote, after starting on a new, emptied, damaged or rolled-back disk. "
+        + MOUNTS;
   }
 
   private static String members(List<MemberId> ids) {
