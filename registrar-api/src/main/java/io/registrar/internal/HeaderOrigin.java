@@ -5,11 +5,12 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.registrar.spi.Header;
 import java.io.IOException;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads from a registry's header how it came into its storage. It streams, because a storage may
- * ask on a thread that cannot wait for Jackson's data binding to load.
+ * Reads from a registry's header its id, and how it came into its storage. It streams, because a
+ * storage may ask on a thread that cannot wait for Jackson's data binding to load.
  */
 public final class HeaderOrigin {
   private static final JsonFactory JSON = new JsonFactory();
@@ -24,17 +25,35 @@ public final class HeaderOrigin {
    */
   public static boolean isMove(Header header, long epoch) {
     try (JsonParser in = JSON.createParser(header.bytes())) {
-      if (in.nextToken() != JsonToken.START_OBJECT) {
-        return false;
-      }
-      for (String field = in.nextFieldName(); field != null; field = in.nextFieldName()) {
-        if (in.nextToken() == JsonToken.START_OBJECT && field.equals("origin")) {
-          return isMove(in, epoch);
-        }
-        in.skipChildren();
-      }
+      return seek(in, "origin", JsonToken.START_OBJECT) && isMove(in, epoch);
     } catch (IOException e) {
       LoggerFactory.getLogger(HeaderOrigin.class).debug("the header is not a registry's", e);
+      return false;
+    }
+  }
+
+  /** The registry's id; empty if the header is empty, or is not a registry's. */
+  public static Optional<String> registryId(Header header) {
+    try (JsonParser in = JSON.createParser(header.bytes())) {
+      return seek(in, "registry", JsonToken.VALUE_STRING)
+          ? Optional.of(in.getText())
+          : Optional.empty();
+    } catch (IOException e) {
+      LoggerFactory.getLogger(HeaderOrigin.class).debug("the header is not a registry's", e);
+      return Optional.empty();
+    }
+  }
+
+  /** Advances to the value of a field of the outermost object, if it has one of that type. */
+  private static boolean seek(JsonParser in, String name, JsonToken type) throws IOException {
+    if (in.nextToken() != JsonToken.START_OBJECT) {
+      return false;
+    }
+    for (String field = in.nextFieldName(); field != null; field = in.nextFieldName()) {
+      if (in.nextToken() == type && field.equals(name)) {
+        return true;
+      }
+      in.skipChildren();
     }
     return false;
   }

@@ -3,8 +3,12 @@ package io.registrar.log.registry;
 import io.registrar.internal.CallGate;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.Peers;
 import io.registrar.log.internal.port.PendingCall;
 import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.EnsembleId;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Capability;
@@ -309,15 +313,30 @@ final class LogStorage implements Storage, MembershipAdmin {
     return log.deletedFile();
   }
 
+  /**
+   * A member without a quorum has no copy for its master to report, so the warning has the figures.
+   * The advice stands apart, so that {@code registrar status} prints it once for all masters.
+   */
   private Stream<String> otherLogs() {
-    return log.status().base().stream()
-        .flatMap(base -> log.peers().ofOtherLogs(base.ensemble()).stream())
-        .map(
-            id ->
-                "member "
-                    + id.value()
-                    + " runs with another log, which could have a leader of its own: stop and reset"
-                    + " the members of the outdated log");
+    List<String> met =
+        log.status().base().stream()
+            .map(LogBase::ensemble)
+            .flatMap(own -> log.peers().ofOtherLogs(own).stream().map(id -> otherLog(id, own)))
+            .toList();
+    return met.isEmpty()
+        ? Stream.empty()
+        : Stream.concat(met.stream(), Stream.of(Peers.OTHER_LOG_ADVICE));
+  }
+
+  private String otherLog(MemberId other, EnsembleId own) {
+    return "member "
+        + other.value()
+        + " runs with another log than member "
+        + log.status().member().id().value()
+        + ", which has "
+        + stateMachine.contents()
+        + ", in the log "
+        + own;
   }
 
   @Override

@@ -35,6 +35,10 @@ final class RecordTable {
     return bytes;
   }
 
+  long count() {
+    return parts.stream().mapToLong(Map::size).sum();
+  }
+
   /** Applies a batch or adds a chunk's records. The arrays are retained, not copied. */
   void apply(EntryPayload changes) {
     for (RecordKey key : changes.deletes()) {

@@ -73,6 +73,13 @@ final class RegistryStateMachine implements StateMachine {
     return new AppliedState(epoch, version, header, records.view());
   }
 
+  /** What tells this log's records from those of another. It needs no quorum, so it may lag. */
+  synchronized String contents() {
+    long count = records.count();
+    return HeaderOrigin.registryId(header).map(id -> "registry " + id + ", ").orElse("")
+        + ("version " + version + ", " + count + (count == 1 ? " record" : " records"));
+  }
+
   /** The current epoch. */
   long epoch() {
     return epoch;

@@ -8,6 +8,7 @@ import io.registrar.Principal;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
+import io.registrar.RegistryHead;
 import io.registrar.RegistryImport;
 import io.registrar.RegistryMove;
 import io.registrar.RegistryOrigin;
@@ -22,6 +23,7 @@ import io.registrar.record.MasterInfo;
 import io.registrar.spi.Floor;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
+import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSettings;
@@ -81,6 +83,34 @@ class StaleLogTest {
   }
 
   @Test
+  void eachSideTellsWhatItHoldsEvenWithoutAQuorumAndCallsNeitherOutdated() throws Exception {
+    LogStorage moved = alone();
+    move(withAgent(new InMemoryStorage()), moved);
+    LogStorage old = listed("old-2", 2);
+    Deadline.after(CALL)
+        .await(
+            "both warn",
+            () ->
+                Stream.of(moved.warnings(), old.warnings(), notices.lines)
+                    .allMatch(said -> said.toString().contains("another log")));
+
+    try (Snapshot held = moved.read(CALL)) {
+      RegistryHead head = RegistryHead.of(held);
+      assertThat(moved.warnings().get(0))
+          .startsWith("member 2 runs with another log than member 1, which has registry ")
+          .contains(head.registry(), "version " + held.version(), head.records() + " records");
+    }
+    assertThat(old.warnings().get(0))
+        .matches("member 1 runs with another log than member 2, which has version [01], .*");
+    assertThat(List.of(moved.warnings().toString(), notices.lines.toString()))
+        .allSatisfy(
+            said ->
+                assertThat(said)
+                    .contains("not mounted", "log recover", "delete nothing", "Two logs")
+                    .doesNotContain("outdated", "reset"));
+  }
+
+  @Test
   void aMovedLogThatWasNeverLedDoesNotWaitForTheOldOne() throws Exception {
     try (LogStorage moved = alone()) {
       move(withAgent(new InMemoryStorage()), moved);
@@ -130,7 +160,8 @@ class StaleLogTest {
     LogStorage stale = listed("old-2", 2);
     ReplicaStatus status = storage.log().awaitStatus(ReplicaStatus::hasEnded, CALL.toNanos());
     assertThat(ReplicaReadiness.describe(status, OptionSpelling.FLAGS))
-        .containsSubsequence("delete nothing", "stop the other members", "log recover", "Only if");
+        .containsSubsequence(
+            "delete nothing", "not mounted", "stop the other members", "log recover", "Only if");
     storage.close();
     stale.close();
     SurvivingLog.read(root.resolve("new/replicated_log/registry.log")).forceNewEnsemble();

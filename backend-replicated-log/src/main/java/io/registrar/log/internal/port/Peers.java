@@ -14,6 +14,15 @@ import java.util.Set;
 
 /** A member's view of its peers, outside the protocol. Safety never depends on it. Thread-safe. */
 public interface Peers {
+  /** What to do about {@link #ofOtherLogs}. No member can know which log is the one to keep. */
+  String OTHER_LOG_ADVICE =
+      "each log can have a leader of its own, and the one that leads may lack your records. Another"
+          + " log comes from a start on a volume that was not mounted, from 'registrar log recover',"
+          + " from a restore or move, or from masters that ran alone. Check the mounts, and compare"
+          + " each master's registry, version and number of records in 'registrar status', with all"
+          + " masters in --master. Keep the log that has the records you need. Move the other's"
+          + " files aside, and delete nothing: see \"Two logs\" in the runbook";
+
   /** The address of each member. */
   AddressBook addresses();
 
@@ -38,7 +47,7 @@ public interface Peers {
    */
   boolean answers(MemberId member);
 
-  /** The members that have lately spoken for another log than this one. */
+  /** The members that have lately spoken or answered for another log than this one. */
   List<MemberId> ofOtherLogs(EnsembleId ours);
 
   /** The time after which a silent member may be gone. */

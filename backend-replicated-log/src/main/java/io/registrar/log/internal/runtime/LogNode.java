@@ -284,7 +284,21 @@ public final class LogNode implements Peers, AutoCloseable {
 
   @Override
   public List<MemberId> ofOtherLogs(EnsembleId ours) {
-    return loop.lastHeard().ofOtherLogs(ours);
+    // Only voters count here: removed members are still dialed, and may have a log of their own.
+    Map<MemberId, PeerState> links = links(network);
+    Stream<MemberId> dialed =
+        loop.status().base().stream()
+            .flatMap(base -> base.membership().voters().keySet().stream())
+            .filter(
+                id ->
+                    Optional.ofNullable(links.get(id))
+                        .flatMap(PeerState::sinceForeign)
+                        .filter(since -> since.compareTo(LastHeard.LATELY) < 0)
+                        .isPresent());
+    return Stream.concat(loop.lastHeard().ofOtherLogs(ours).stream(), dialed)
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.registrar.internal.ThrottledLog;
 import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Delivery.Notice;
 import io.registrar.log.internal.consensus.step.Delivery.Noticed;
+import io.registrar.log.internal.port.Peers;
 import io.registrar.log.paxos.MemberId;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -32,7 +33,7 @@ final class NoticeLog {
                   + " likely cause is a cloned machine: a copy of this disk was started elsewhere as"
                   + " member "
                   + self.value()
-                  + ". Stop that copy, and empty its work directory before it starts again. If this"
+                  + ". Stop that copy, and move its files aside before it starts again. If this"
                   + " master has just started, its disk was restored from an older copy, or it is"
                   + " the clone. See \"A cloned machine\" in the runbook";
         };
@@ -45,11 +46,7 @@ final class NoticeLog {
   private static String describe(Notice notice) {
     return switch (notice) {
       case MALFORMED -> "sent a malformed message, which was ignored";
-      case FOREIGN ->
-          "belongs to another log and is ignored; keep the log that has the current records, which"
-              + " after a move or a restore is the new one. On the members of the outdated log, stop"
-              + " the master and move aside its replicated_log directory, .ensemble file and witness; then"
-              + " add them to the current one";
+      case FOREIGN -> "belongs to another log and is ignored; " + Peers.OTHER_LOG_ADVICE;
       case IMPOSTOR ->
           "was named as the sender of a message on another member's connection; the message"
               + " was ignored";

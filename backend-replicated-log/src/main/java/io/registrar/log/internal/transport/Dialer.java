@@ -180,7 +180,9 @@ final class Dialer {
         peer,
         link -> {
           link.dialed(stream, hello.who().member());
-          if (!connections.isForeign(hello)) {
+          if (connections.isForeign(hello)) {
+            link.answeredAsForeign();
+          } else {
             connections.learn(peer, hello.addresses());
           }
           return new PeerReader(connections, connection).follow(link, stream);

@@ -45,6 +45,9 @@ final class PeerLink {
   private volatile @Nullable PeerStream lastUsed;
   private volatile Optional<Member> shown = Optional.empty();
 
+  /** The {@link System#nanoTime} of the last answer to a dial, if another ensemble gave it. */
+  private volatile Optional<Long> foreignAt = Optional.empty();
+
   /** The addresses that the member has last sent. */
   private volatile Map<MemberId, InetSocketAddress> reported = Map.of();
 
@@ -123,9 +126,15 @@ final class PeerLink {
       before = dialed;
       dialed = stream;
       dialedAs = as;
+      foreignAt = Optional.empty();
       joined(stream, before, as);
     }
     replace(before);
+  }
+
+  /** A member of another ensemble has answered a dial. It sends no frame that would tell so. */
+  void answeredAsForeign() {
+    foreignAt = Optional.of(System.nanoTime());
   }
 
   void accepted(PeerStream stream, Member as) {
@@ -217,7 +226,8 @@ final class PeerLink {
         streams.stream()
             .map(it -> it.delay().latest(now))
             .max(naturalOrder())
-            .orElse(Duration.ZERO));
+            .orElse(Duration.ZERO),
+        foreignAt.map(at -> Duration.ofNanos(Math.max(0, now - at))));
   }
 
   synchronized PeerState.Reach reach() {

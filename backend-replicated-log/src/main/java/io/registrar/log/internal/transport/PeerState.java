@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param silentFor the time since bytes last came from it; empty without a connection
  * @param roundTrip the shortest recent time until a packet was acknowledged; zero if not known
  * @param queueTime that time for the latest packet, which may have been large or behind large ones
+ * @param sinceForeign the time since the last answer to a dial, if that came from another ensemble
  */
 public record PeerState(
     Reach reach,
@@ -24,7 +25,8 @@ public record PeerState(
     Optional<String> failure,
     Optional<Duration> silentFor,
     Duration roundTrip,
-    Duration queueTime) {
+    Duration queueTime,
+    Optional<Duration> sinceForeign) {
 
   /** The open connections to a member. Both ends dial, and one connection is enough. */
   public enum Reach {

@@ -77,6 +77,7 @@ class SlowPartsTest {
         Optional.empty(),
         Optional.of(Duration.ZERO),
         Duration.ofMillis(roundTripMillis),
-        Duration.ofMillis(queueMillis));
+        Duration.ofMillis(queueMillis),
+        Optional.empty());
   }
 }
