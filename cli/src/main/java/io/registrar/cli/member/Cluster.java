@@ -43,7 +43,7 @@ record Cluster(List<MasterReport> masters) {
           leaders.size()
               + " masters claim to be the leader: "
               + String.join(", ", leaders.values())
-              + "; stop all but the one whose records you keep");
+              + "; stop all but the one whose records you keep, and delete nothing");
     }
     if (registries.size() > 1) {
       splits.add(
@@ -53,9 +53,16 @@ record Cluster(List<MasterReport> masters) {
               + registries.entrySet().stream()
                   .map(each -> each.getKey() + " at " + String.join(" and ", each.getValue()))
                   .collect(Collectors.joining(", "))
-              + "; stop the masters of all but one, and correct their storage");
+              + "; check their storage options, and that their volumes are mounted. Compare their"
+              + " records in 'registrar status', stop the masters of all but the one that you keep,"
+              + " and delete nothing");
     }
     return splits;
+  }
+
+  /** Whether masters may hold different records. After a recovery, two logs have one registry. */
+  boolean isDivided() {
+    return !splits().isEmpty() || warnings().anyMatch(it -> it.contains(" runs with another log"));
   }
 
   /** The masters' warnings, each once. */
@@ -110,6 +117,13 @@ record Cluster(List<MasterReport> masters) {
   /** Only a list of members reveals a master that nobody named. */
   boolean knowsAllMasters() {
     return !members().isEmpty();
+  }
+
+  long voters() {
+    return members()
+        .valueStream()
+        .filter(it -> !it.path("role").asText().equals("learner"))
+        .count();
   }
 
   JsonNode storage() {

@@ -76,6 +76,10 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
           "note: without a list of members, a missing standby goes unnoticed; name every master"
               + " in --master, and their number in --expect");
     }
+    if (cluster.voters() == 2) {
+      out.println(
+          "note: two voters bear no failure, since nobody leads while either is down; add a third");
+    }
     gate.filter(it -> it.objections().isEmpty()).ifPresent(it -> out.println(it.tally()));
   }
 
@@ -90,19 +94,13 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
   }
 
   private void storage(PrintWriter out) {
-    JsonNode storage = cluster.storage();
     out.println(
-        "storage: "
-            + storage.path("registry").asText()
-            + (storage.has("version")
-                ? ", version "
-                    + storage.get("version").asLong()
-                    + ", epoch "
-                    + storage.path("epoch").asLong()
-                    + ", "
-                    + storage.path("records").asLong()
-                    + " records"
-                : ""));
+        "storage: " + cluster.storage().path("registry").asText() + size(cluster.storage()));
+    if (cluster.isDivided()) {
+      cluster.masters().stream()
+          .filter(MasterReport::responded)
+          .forEach(master -> out.println(Cells.printable(holding(master))));
+    }
     JsonNode backup = cluster.backup();
     out.println(
         "last backup: "
@@ -111,6 +109,27 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
                 : backup.has("intervalSeconds")
                     ? "none yet"
                     : "none; set backup_dir to enable backups"));
+  }
+
+  private static String holding(MasterReport master) {
+    JsonNode storage = master.status().path("storage");
+    return "  at "
+        + master.asked()
+        + ": registry "
+        + storage.path("id").asText("unknown")
+        + size(storage);
+  }
+
+  private static String size(JsonNode storage) {
+    return storage.has("version")
+        ? ", version "
+            + storage.get("version").asLong()
+            + ", epoch "
+            + storage.path("epoch").asLong()
+            + ", "
+            + storage.path("records").asLong()
+            + " records"
+        : "";
   }
 
   private static String overdue(JsonNode some) {

@@ -39,6 +39,28 @@ class SplitBrainTest {
   }
 
   @Test
+  void eachMastersRegistryIsShownSoThatOneCanBeChosen() {
+    second.to(
+        "GET /status",
+        "{'state':'standby','storage':{'id':'b','version':52,'epoch':3,'records':51}}");
+    assertThat(masters.run(new StatusVerb(), both)).isEqualTo(PROBLEM);
+    assertThat(masters.printed())
+        .contains("volumes are mounted", "delete nothing")
+        .containsPattern("(?m)^  at http\\S+: registry a$")
+        .containsPattern("(?m)^  at http\\S+: registry b, version 52, epoch 3, 51 records$");
+  }
+
+  @Test
+  void twoLogsOfOneRegistryAreShownTooAndLeaveTheExitStatus() {
+    second.to(
+        "GET /status",
+        "{'state':'standby','warnings':['member 1 runs with another log'],"
+            + "'storage':{'id':'a','version':52,'epoch':3,'records':51}}");
+    assertThat(masters.run(new StatusVerb(), both)).isZero();
+    assertThat(masters.printed()).contains(": registry a, version 52, epoch 3, 51 records");
+  }
+
+  @Test
   void twoRegistriesAsJson() {
     second.to("GET /status", status("standby", "b", 2));
     String said = "{\"toLookAfter\":[\"the masters hold 2 different registries: a at http";

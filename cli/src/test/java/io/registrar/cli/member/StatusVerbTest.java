@@ -11,6 +11,8 @@ import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One look at a cluster, from a master that knows the others. */
 @Timeout(60)
@@ -39,8 +41,21 @@ class StatusVerbTest {
         .containsPattern("(?m)^2 +voter +h2:2 +9 +0 +0.1s ago +healthy +" + second)
         .contains("replicated_log, version 8, epoch 2, 7 records")
         .containsPattern("last backup: \\d{4}-\\S+Z, version 8")
-        .doesNotContain("problem: ", "note: ");
+        .doesNotContain("problem: ", "note: without");
     assertThat(masters.asked).as("each once").hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"voter, true", "voter learner, true", "learner, false", "voter voter, false"})
+  void twoVotersGetANoteThatLeavesTheExitStatus(String others, boolean noted) throws Exception {
+    String self = masters.start(leader);
+    StringBuilder members = new StringBuilder("{'role':'coordinator','master':'" + self + "'}");
+    for (String role : others.split(" ", -1)) {
+      members.append(",{'role':'").append(role).append("','master':'").append(self).append("'}");
+    }
+    leader.to("GET /status", "{'state':'leading','inOrder':true,'members':[" + members + "]}");
+    assertThat(masters.run(new StatusVerb(), "--master=" + self)).as(masters.printed()).isZero();
+    assertThat(masters.printed().contains("note: two voters bear no failure")).isEqualTo(noted);
   }
 
   @Test
