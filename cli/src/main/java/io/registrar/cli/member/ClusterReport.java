@@ -113,11 +113,11 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
 
   private static String holding(MasterReport master) {
     JsonNode storage = master.status().path("storage");
-    return "  at "
-        + master.asked()
-        + ": registry "
-        + storage.path("id").asText("unknown")
-        + size(storage);
+    String registry =
+        storage.has("id")
+            ? "registry " + storage.get("id").asText()
+            : "it names no registry now, but may have records";
+    return "  at " + master.asked() + ": " + registry + size(storage);
   }
 
   private static String size(JsonNode storage) {

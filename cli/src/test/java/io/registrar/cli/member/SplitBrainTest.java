@@ -58,6 +58,9 @@ class SplitBrainTest {
             + "'storage':{'id':'a','version':52,'epoch':3,'records':51}}");
     assertThat(masters.run(new StatusVerb(), both)).isZero();
     assertThat(masters.printed()).contains(": registry a, version 52, epoch 3, 51 records");
+    second.to("GET /status", "{'state':'standby','warnings':['member 1 runs with another log']}");
+    assertThat(masters.run(new StatusVerb(), both)).isZero();
+    assertThat(masters.printed()).contains(": it names no registry now, but may have records");
   }
 
   @Test
