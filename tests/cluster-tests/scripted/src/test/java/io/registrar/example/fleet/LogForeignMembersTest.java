@@ -73,7 +73,7 @@ class LogForeignMembersTest {
     masters.remove(2).terminate();
     String why = "it has created its own log, but is a member of another";
     int status = exitOf(masters.flagsOf(2, 3));
-    if (!lastWords.contains(why)) {
+    if (status == LOST_LEADERSHIP || !lastWords.contains(why)) {
       // It has led its own log for a moment, or was about to: started again, it says why it cannot.
       assertThat(status).isIn(LOST_LEADERSHIP, CANNOT_START);
       status = exitOf(masters.flagsOf(2, 3));
