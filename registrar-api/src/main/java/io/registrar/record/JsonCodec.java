@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  * <p>Fields that this program does not know, at any depth, survive when it rewrites the record. So
  * does a value that its enum does not have, if a constant marked {@code @JsonEnumDefaultValue}
  * represents it and is left unchanged. As the key of a map, such a value is read with a loss, and a
- * warning says so. A field renamed with {@code @JsonAlias} is read under its former names, too, and
- * written under the present one. Text with U+0000 is refused, because not every engine can
- * represent it.
+ * warning says so. Unknown fields are dropped where a value's subtype changes. A field renamed with
+ * {@code @JsonAlias} is read under its former names, too, and written under the present one. Text
+ * with U+0000 is refused, because not every engine can represent it.
  *
  * @param <V> a {@code record}
  */
@@ -97,7 +97,7 @@ public final class JsonCodec<V> implements Codec<V> {
     if (known == null) {
       return general().encode(value, previous);
     }
-    return previous == null ? known : keepUnknown(known, previous);
+    return previous == null ? known : keepUnknown(value, known, previous);
   }
 
   /**
@@ -105,10 +105,10 @@ public final class JsonCodec<V> implements Codec<V> {
    *
    * @param known its encoding without previous bytes
    */
-  byte[] keepUnknown(byte[] known, byte[] previous) {
+  byte[] keepUnknown(V value, byte[] known, byte[] previous) {
     V before = decodeFast(previous);
     boolean allKnown = before != null && Arrays.equals(encodeFast(before), previous);
-    return allKnown ? known : general().keepUnknown(known, previous);
+    return allKnown ? known : general().keepUnknown(value, known, previous);
   }
 
   /** Whether equal values are written as the same bytes, if perhaps in another order. */
@@ -123,9 +123,11 @@ public final class JsonCodec<V> implements Codec<V> {
   }
 
   /** See {@link JacksonCodec#requireRoundTrip}. */
-  V requireRoundTrip(V value, byte[] bytes) {
+  V requireRoundTrip(String kind, V value, byte[] bytes) {
     V back = decodeFast(bytes);
-    return back != null && back.equals(value) ? back : general().requireRoundTrip(value, bytes);
+    return back != null && back.equals(value)
+        ? back
+        : general().requireRoundTrip(kind, value, bytes);
   }
 
   /** The value, or null if the bytes are unusual, as those with unknown fields are. */
@@ -160,7 +162,7 @@ public final class JsonCodec<V> implements Codec<V> {
     }
   }
 
-  private JacksonCodec<V> general() {
+  JacksonCodec<V> general() {
     JacksonCodec<V> codec = general;
     if (codec == null) {
       codec = jackson(type, modules);

@@ -70,7 +70,7 @@ final class RecordEntry extends TreeEntry {
     if (before != null && before.unknown == Unknown.POSSIBLE) {
       byte[] kept =
           type.codec() instanceof JsonCodec<V> json
-              ? json.keepUnknown(known, before.bytes)
+              ? json.keepUnknown(value, known, before.bytes)
               : type.encode(value, before.bytes);
       if (!Arrays.equals(kept, known)) {
         V decoded = type.requireRoundTrip(key, value, kept);

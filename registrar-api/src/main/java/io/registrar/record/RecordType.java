@@ -2,6 +2,8 @@ package io.registrar.record;
 
 import io.registrar.Operation;
 import io.registrar.internal.Causes;
+import io.registrar.record.internal.json.DroppedUpdate;
+import io.registrar.record.internal.json.TransparentTypes;
 import io.registrar.spi.RecordKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -222,6 +224,23 @@ public final class RecordType<V> {
     return codec instanceof JsonCodec ? bytes : bytes.clone();
   }
 
+  /**
+   * Whether a put of the value changes nothing. If an embedder's {@code equals} says so although a
+   * stored field differs, this warns; or it answers false, if that is a record's final one.
+   */
+  boolean isUnchanged(V stored, V value) {
+    if (!stored.equals(value)) {
+      return false;
+    }
+    JsonCodec<V> json = codec instanceof JsonCodec<V> it ? it : null;
+    if ((json != null && json.isBuiltIn()) || TransparentTypes.contain(stored.getClass())) {
+      return true;
+    }
+    return !new DroppedUpdate<V>(
+            kind, it -> encode(it, null), this::decode, json == null ? null : json.general())
+        .mustBeStored(value, stored);
+  }
+
   /** Whether this is the key of the value. */
   boolean isKeyOf(V value, RecordKey key) {
     return kind.equals(key.kind()) && key.id().equals(id.apply(value));
@@ -282,7 +301,7 @@ public final class RecordType<V> {
     V decoded;
     RecordKey claimed;
     if (codec instanceof JsonCodec<V> json) {
-      decoded = json.requireRoundTrip(value, bytes);
+      decoded = json.requireRoundTrip(kind, value, bytes);
       claimed = keyOf(decoded);
     } else {
       try {

@@ -268,14 +268,14 @@ public final class Records {
     // Decoding what is replaced only to compare it would add half to the cost of a put.
     boolean bytesFirst =
         before != null && !before.holdsValue() && before.showsEqualityInBytes(type);
-    if (before != null && !bytesFirst && decodeOnce(before, type).equals(value)) {
+    if (before != null && !bytesFirst && type.isUnchanged(decodeOnce(before, type), value)) {
       return this;
     }
     RecordEntry after;
     try {
       after = RecordEntry.of(before == null ? key : before.key(), type, value, before);
     } catch (IllegalArgumentException refusal) {
-      if (before != null && bytesFirst && decodeOnce(before, type).equals(value)) {
+      if (before != null && bytesFirst && type.isUnchanged(decodeOnce(before, type), value)) {
         return this; // as when the values are compared first
       }
       throw refusal;
@@ -286,7 +286,7 @@ public final class Records {
     if (before != null
         && bytesFirst
         && after.mayBeReordering(before)
-        && decodeOnce(before, type).equals(value)) {
+        && type.isUnchanged(decodeOnce(before, type), value)) {
       return this;
     }
     Records changed = replace(key, before, after);

@@ -39,7 +39,6 @@ final class Differences {
     private static final int SHOWN = 80;
 
     String explain() {
-      String where = path.isEmpty() ? "it" : "its component '" + path + "'";
       String remedy =
           put == null
               ? "null is not stored, so make null its default, or use @JsonInclude(ALWAYS)"
@@ -48,13 +47,12 @@ final class Differences {
                       + " substitute that value for null; mark a cache transient"
                   : "make its constructor, accessor and annotations agree, so that the value"
                       + " survives a round trip (isX() needs @JsonProperty), or use @JsonIgnore";
-      return where
-          + " would come back as "
-          + show(back)
-          + " instead of "
-          + show(put)
-          + "; "
-          + remedy;
+      return describe() + "; " + remedy;
+    }
+
+    String describe() {
+      String where = path.isEmpty() ? "it" : "its component '" + path + "'";
+      return where + " would come back as " + show(back) + " instead of " + show(put);
     }
 
     private static String show(@Nullable Object value) {
@@ -74,30 +72,31 @@ final class Differences {
         }
       };
 
-  private final JsonMapping mapping;
+  final JsonMapping mapping;
 
   // Objects may refer back to their owners.
-  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+  private @Nullable Set<Object> seen;
 
-  private Differences(JsonMapping mapping) {
+  /** The JSON of the objects that were compared by it; null until the first. */
+  private @Nullable IdentityHashMap<Object, JsonNode> written;
+
+  Differences(JsonMapping mapping) {
     this.mapping = mapping;
   }
 
   /** The first difference, if anything would be lost; what was absent is no loss. */
-  static Optional<Lost> between(Object put, @Nullable Object back, JsonMapping mapping) {
-    return Optional.ofNullable(new Differences(mapping).find("", put, back));
-  }
-
-  private @Nullable Lost find(String path, @Nullable Object put, @Nullable Object back) {
+  @Nullable Lost find(String path, @Nullable Object put, @Nullable Object back) {
     if (put == null && back != null && mapping.hasModules() && !back.equals(Optional.empty())) {
       return new Lost(path, null, back); // a module may supply a default, as Kotlin's does
     }
     if (put == null || Objects.deepEquals(put, back) || put.equals(Optional.empty())) {
       return null;
     }
-    if (back == null) {
-      return new Lost(path, put, null);
-    }
+    return back == null ? new Lost(path, put, null) : despiteEquals(path, put, back);
+  }
+
+  /** As {@link #find}, whatever the {@code equals} of these two says. */
+  @Nullable Lost despiteEquals(String path, Object put, Object back) {
     if (isPlainNumber(put) && isPlainNumber(back) && put.toString().equals(back.toString())) {
       return null;
     }
@@ -145,9 +144,21 @@ final class Differences {
       List<?> twins = some.stream().map(one -> byJson.getOrDefault(json(one), one)).toList();
       return inList(path, new ArrayList<>(some), twins);
     }
-    if (!seen.add(put)) {
+    if (seen == null) {
+      seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    }
+    Set<Object> owners = seen;
+    if (!owners.add(put)) {
       return null;
     }
+    try {
+      return inFields(path, put, back);
+    } finally {
+      owners.remove(put);
+    }
+  }
+
+  private @Nullable Lost inFields(String path, Object put, Object back) {
     for (MeantFields.Meant meant : mapping.fields().get(put.getClass())) {
       AnnotatedField field = meant.field();
       Object before = field.getValue(put);
@@ -170,11 +181,10 @@ final class Differences {
         return lost;
       }
     }
-    seen.remove(put);
     return null;
   }
 
-  private static boolean isEmpty(@Nullable Object value) {
+  static boolean isEmpty(@Nullable Object value) {
     return (value instanceof Collection<?> some && some.isEmpty())
         || (value instanceof Map<?, ?> map && map.isEmpty());
   }
@@ -187,7 +197,14 @@ final class Differences {
   }
 
   /** Missing for what has no JSON, such as a lock. */
-  private JsonNode json(@Nullable Object value) {
+  JsonNode json(@Nullable Object value) {
+    if (written == null) {
+      written = new IdentityHashMap<>();
+    }
+    return written.computeIfAbsent(value, this::write);
+  }
+
+  private JsonNode write(@Nullable Object value) {
     try {
       return mapping.mapper().readTree(JsonMapping.write(mapping.mapper().writer(), value));
     } catch (IOException e) {
@@ -253,7 +270,7 @@ final class Differences {
   }
 
   /** Whether two scalars or unordered collections are equivalent. */
-  private boolean isSame(Object put, Object back) {
+  boolean isSame(Object put, Object back) {
     if (put instanceof ChronoZonedDateTime<?> time
         && back instanceof ChronoZonedDateTime<?> other) {
       return time.toInstant().equals(other.toInstant()); // a zone's name is not stored

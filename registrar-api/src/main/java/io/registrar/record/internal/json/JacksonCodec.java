@@ -62,6 +62,10 @@ public final class JacksonCodec<V> {
     roundTripCheck = new RoundTripCheck(type);
   }
 
+  JsonMapping mapping() {
+    return mapping;
+  }
+
   /** Sets Jackson up, and touches no class of the application. */
   public static void load() {
     var unused = JsonMapping.USUAL;
@@ -109,7 +113,7 @@ public final class JacksonCodec<V> {
   public byte[] encode(V value, byte @Nullable [] previous) {
     try {
       byte[] known = JsonMapping.write(writer, value);
-      return previous == null ? known : keepUnknown(known, previous);
+      return previous == null ? known : keepUnknown(value, known, previous);
     } catch (IOException e) {
       throw new IllegalArgumentException(IncomparableKeys.reword(explain(e)), e);
     }
@@ -120,9 +124,10 @@ public final class JacksonCodec<V> {
    *
    * @param known the value's encoding, without the unknown fields of {@code previous}
    */
-  public byte[] keepUnknown(byte[] known, byte[] previous) {
+  public byte[] keepUnknown(V value, byte[] known, byte[] previous) {
     try {
-      byte[] knownBefore = JsonMapping.write(listing, read(previous));
+      V replaced = read(previous);
+      byte[] knownBefore = JsonMapping.write(listing, replaced);
       if (Arrays.equals(knownBefore, previous)) {
         return known;
       }
@@ -130,8 +135,14 @@ public final class JacksonCodec<V> {
       JsonNode before = mapper.readTree(previous);
       JsonNode read = mapper.readTree(knownBefore);
       FieldAliases.resolve(before, read);
+      JsonNode now = mapper.readTree(known);
+      Variants variants = new Variants(mapping);
+      if (mapping.hasModules() || !roundTripCheck.showsEqualityInBytes()) { // plain types have none
+        variants.learn(now, value, writer);
+        variants.learn(read, replaced, writer);
+      }
       return JsonMapping.write(
-          mapper.writer(), UnknownFields.keep(mapper.readTree(known), before, read));
+          mapper.writer(), new UnknownFields(variants).keep(now, before, read));
     } catch (IOException e) {
       throw new IllegalArgumentException(explain(e), e);
     }
@@ -143,7 +154,7 @@ public final class JacksonCodec<V> {
    * @throws IllegalArgumentException if the bytes cannot be read, or a component would be lost; the
    *     message names the component, and says what to do
    */
-  public V requireRoundTrip(V value, byte[] bytes) {
+  public V requireRoundTrip(String kind, V value, byte[] bytes) {
     V back;
     try {
       back = read(bytes);
@@ -152,7 +163,7 @@ public final class JacksonCodec<V> {
     } catch (IOException e) {
       throw new IllegalArgumentException(message(e), e);
     }
-    roundTripCheck.requireSame(value, back, mapping);
+    roundTripCheck.requireSame(kind, value, back, mapping);
     // requireSame has thrown if the value was read back as null
     return Objects.requireNonNull(back);
   }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param listing a copy of {@code mapper} that also writes each object's table of
  *     {@code @JsonAlias} names, for {@link FieldAliases#resolve}
  */
-record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields) {
+record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields, Shapes shapes) {
   /** Only the storage limits the length of strings and names. */
   static final StreamReadConstraints ANY_LENGTH =
       StreamReadConstraints.builder()
@@ -55,10 +55,12 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
 
   static JsonMapping with(List<Module> modules) {
     ObjectMapper mapper = strict(modules);
+    MeantFields fields = new MeantFields(mapper.getSerializationConfig());
     return new JsonMapping(
         mapper,
         mapper.copy().registerModule(FieldAliases.listing(mapper)),
-        new MeantFields(mapper.getSerializationConfig()));
+        fields,
+        new Shapes(mapper.getSerializationConfig(), fields));
   }
 
   /** The value's JSON in UTF-8, whichever version of Jackson is in use. */

@@ -53,6 +53,14 @@ final class MeantFields extends ClassValue<List<MeantFields.Meant>> {
 
   @Override
   protected List<Meant> computeValue(Class<?> type) {
+    return notLeftOut(type).stream()
+        // A hidden field that can change is a cache or a flag, as far as anybody can tell.
+        .filter(meant -> meant.exposed() || Modifier.isFinal(meant.field().getModifiers()))
+        .toList();
+  }
+
+  /** Includes the hidden fields that can change. */
+  List<Meant> notLeftOut(Class<?> type) {
     AnnotationIntrospector marks = config.getAnnotationIntrospector();
     AnnotatedClass owner = config.introspectClassAnnotations(type).getClassInfo();
     Set<String> ignored = new HashSet<>();
@@ -83,8 +91,6 @@ final class MeantFields extends ClassValue<List<MeantFields.Meant>> {
         .map(
             field ->
                 new Meant(field, field.isPublic() || accessors.contains(stem(field.getName()))))
-        // A hidden field that can change is a cache or a flag, as far as anybody can tell.
-        .filter(meant -> meant.exposed() || Modifier.isFinal(meant.field().getModifiers()))
         .toList();
   }
 

@@ -3,6 +3,7 @@ package io.registrar.record.internal.json;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
 import java.util.Optional;
@@ -17,7 +18,7 @@ public final class RoundTripCheck {
   // Computed on first use, because it inspects every class that a value may contain.
   private volatile @Nullable Inspected inspected;
 
-  private record Inspected(@Nullable DecodedCopy copy) {}
+  private record Inspected(@Nullable DecodedCopy copy, boolean isTransparent) {}
 
   public RoundTripCheck(Class<?> type) {
     this.type = type;
@@ -33,7 +34,12 @@ public final class RoundTripCheck {
     DecodedCopy copy = inspected().copy;
     try {
       Object decoded = copy == null ? null : copy.of(value);
-      return value.equals(decoded) ? decoded : null;
+      boolean whole =
+          value.equals(decoded)
+              && (inspected().isTransparent
+                  || HiddenLosses.between(value, decoded, new Differences(JsonMapping.USUAL))
+                      .isEmpty());
+      return whole ? decoded : null;
     } catch (UnusualJsonException e) {
       return null;
     }
@@ -42,25 +48,47 @@ public final class RoundTripCheck {
   private Inspected inspected() {
     Inspected known = inspected;
     if (known == null) {
-      known = new Inspected(DecodedCopies.of(type).orElse(null));
+      known = new Inspected(DecodedCopies.of(type).orElse(null), TransparentTypes.contain(type));
       inspected = known;
     }
     return known;
   }
 
   /**
+   * Warns of the losses that programs may rely on, and refuses the others.
+   *
    * @throws IllegalArgumentException if something of the value would be lost
    */
-  void requireSame(Object value, @Nullable Object back, JsonMapping mapping) {
-    Optional<Differences.Lost> lost = Differences.between(value, back, mapping);
-    if (lost.isPresent()) {
-      throw new IllegalArgumentException(lost.get().explain());
+  void requireSame(String kind, Object value, @Nullable Object back, JsonMapping mapping) {
+    Differences differences = new Differences(mapping);
+    Differences.Lost lost = differences.find("", value, back);
+    if (!TransparentTypes.contain(value.getClass())) {
+      HiddenLosses hidden = HiddenLosses.between(value, back, differences);
+      Optional<HiddenLosses.Subclass> subclass =
+          lost == null ? hidden.toRefuse() : hidden.toBlame();
+      if (subclass.isPresent()) {
+        String seen = lost == null ? "" : lost.describe() + ": ";
+        throw new IllegalArgumentException(
+            seen + subclass.get().describe() + "; " + subclass.get().remedy());
+      } else if (lost == null) {
+        hidden.warn(kind);
+      }
+    }
+    if (lost != null) {
+      throw new IllegalArgumentException(lost.explain());
     }
   }
 
   /** Explains why a value cannot be read back, and how to fix it. */
   String explain(JsonProcessingException e, JsonMapping mapping) {
     String what = "it could not be read back: ";
+    if (e instanceof InvalidTypeIdException unlisted && unlisted.getBaseType() != null) {
+      return what
+          + JacksonCodec.explain(e)
+          + "; "
+          + unlisted.getBaseType().getRawClass().getSimpleName()
+          + " has @JsonTypeInfo, so list each of its subtypes in @JsonSubTypes";
+    }
     if (!(e instanceof InvalidDefinitionException definition) || definition.getType() == null) {
       return what
           + JacksonCodec.explain(e)

@@ -11,10 +11,15 @@ import java.util.Map;
  *
  * <p>A value whose known part is unchanged keeps its stored form. A field is unknown if decoding
  * and re-encoding drops it. An array element whose known part is unchanged keeps its unknown data
- * wherever it moves; a changed element inherits that of the previous element at its index.
+ * wherever it moves; a changed element inherits that of the previous element at its index. Nothing
+ * passes from one subtype to another, in which the same name may mean something else.
  */
 final class UnknownFields {
-  private UnknownFields() {}
+  private final Variants variants;
+
+  UnknownFields(Variants variants) {
+    this.variants = variants;
+  }
 
   /**
    * Merges the unknown data of the previous JSON into the new JSON.
@@ -23,7 +28,10 @@ final class UnknownFields {
    * @param before the stored JSON
    * @param knownBefore what this program would have written for {@code before}
    */
-  static JsonNode keep(JsonNode now, JsonNode before, JsonNode knownBefore) {
+  JsonNode keep(JsonNode now, JsonNode before, JsonNode knownBefore) {
+    if (variants.differ(now, knownBefore)) {
+      return now;
+    }
     if (now.equals(knownBefore)) {
       return before;
     }
@@ -35,7 +43,7 @@ final class UnknownFields {
     return now;
   }
 
-  private static void keepInObject(ObjectNode now, JsonNode before, JsonNode knownBefore) {
+  private void keepInObject(ObjectNode now, JsonNode before, JsonNode knownBefore) {
     for (Map.Entry<String, JsonNode> field : before.properties()) {
       JsonNode known = knownBefore.get(field.getKey());
       JsonNode current = now.get(field.getKey());
@@ -49,7 +57,7 @@ final class UnknownFields {
     }
   }
 
-  private static void keepInArray(ArrayNode now, JsonNode before, JsonNode knownBefore) {
+  private void keepInArray(ArrayNode now, JsonNode before, JsonNode knownBefore) {
     if (before.size() != knownBefore.size()) {
       ReadElements.keepCollapsed(now, before, knownBefore);
       return;
