@@ -145,7 +145,7 @@ final class Differences {
       return inList(path, new ArrayList<>(some), twins);
     }
     if (seen == null) {
-      seen = Collections.newSetFromMap(new IdentityHashMap<>());
+      seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
     }
     Set<Object> owners = seen;
     if (!owners.add(put)) {
@@ -199,7 +199,7 @@ final class Differences {
   /** Missing for what has no JSON, such as a lock. */
   JsonNode json(@Nullable Object value) {
     if (written == null) {
-      written = new IdentityHashMap<>();
+      written = new IdentityHashMap<>(4);
     }
     return written.computeIfAbsent(value, this::write);
   }

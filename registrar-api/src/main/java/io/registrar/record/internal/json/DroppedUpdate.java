@@ -43,7 +43,12 @@ public final class DroppedUpdate<V> {
    * hides the change. Warns of any other change, which is dropped.
    */
   public boolean mustBeStored(V value, V stored) {
-    Differences differences = new Differences(json == null ? JsonMapping.USUAL : json);
+    JsonMapping mapping = json == null ? JsonMapping.USUAL : json;
+    return !SameFields.certainly(value, stored, mapping.shapes())
+        && examine(value, stored, new Differences(mapping));
+  }
+
+  private boolean examine(V value, V stored, Differences differences) {
     Map<String, OwnEquals> suspects = new Changes(differences, Sides.AS_PUT).between(value, stored);
     if (!suspects.containsValue(OwnEquals.FINAL)
         && suspects.keySet().stream().allMatch(field -> LossWarnings.hasNamed(kind, field))) {

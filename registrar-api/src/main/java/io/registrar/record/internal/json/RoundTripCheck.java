@@ -37,6 +37,7 @@ public final class RoundTripCheck {
       boolean whole =
           value.equals(decoded)
               && (inspected().isTransparent
+                  || SameFields.certainly(value, decoded, JsonMapping.USUAL.shapes())
                   || HiddenLosses.between(value, decoded, new Differences(JsonMapping.USUAL))
                       .isEmpty());
       return whole ? decoded : null;
@@ -62,7 +63,8 @@ public final class RoundTripCheck {
   void requireSame(String kind, Object value, @Nullable Object back, JsonMapping mapping) {
     Differences differences = new Differences(mapping);
     Differences.Lost lost = differences.find("", value, back);
-    if (!TransparentTypes.contain(value.getClass())) {
+    if (!TransparentTypes.contain(value.getClass())
+        && !SameFields.certainly(value, back, mapping.shapes())) {
       HiddenLosses hidden = HiddenLosses.between(value, back, differences);
       Optional<HiddenLosses.Subclass> subclass =
           lost == null ? hidden.toRefuse() : hidden.toBlame();

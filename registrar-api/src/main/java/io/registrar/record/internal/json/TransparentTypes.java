@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * containers. A value of such a <em>transparent</em> type needs no {@link FieldWalk}.
  */
 public final class TransparentTypes {
+  private static final ClassLoader JDK_LOADER = ClassLoader.getPlatformClassLoader();
+
   private static final ClassValue<Boolean> CLASSES =
       new ClassValue<>() {
         @Override
@@ -42,7 +44,8 @@ public final class TransparentTypes {
   }
 
   static boolean isOfJdk(Class<?> type) {
-    return type.getName().startsWith("java.");
+    ClassLoader loader = type.getClassLoader();
+    return loader == null || loader.equals(JDK_LOADER);
   }
 
   /** With type information, even an {@code Object} comes back as an embedder's class. */
