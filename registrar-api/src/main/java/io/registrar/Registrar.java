@@ -130,7 +130,8 @@ public final class Registrar implements AutoCloseable {
    * {@link BusyException}, {@link UnreachableException} or {@link RegistrarEndedException}, each of
    * which means that nothing was changed; or with {@link OutcomeUnknownException}; or with whatever
    * unchecked exception the operation itself threw, in which case nothing was changed either.
-   * Cancelling it has no effect on the operation.
+   * Cancelling it, or letting it time out, has no effect on the operation, which may still be
+   * applied.
    *
    * @param operation what to do
    * @param principal the requester
