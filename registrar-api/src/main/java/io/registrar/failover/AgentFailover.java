@@ -135,7 +135,7 @@ public final class AgentFailover implements AutoCloseable {
    * @param id the agent's id
    * @param registration such as a {@link io.registrar.operation.RegisterAgent}
    * @return as {@link Registrar#apply} does; dependent stages run after the agent's tracking state
-   *     is updated
+   *     is updated, which happens even if the future is cancelled or times out
    */
   public <R> CompletableFuture<Outcome<R>> register(
       String id, Operation<R> registration, Principal principal) {
@@ -152,7 +152,8 @@ public final class AgentFailover implements AutoCloseable {
                   missing.returned(id);
                 }
               }
-            });
+            })
+        .copy(); // a stage that its caller has cancelled or timed out would skip its action
   }
 
   /** Stops waiting for an agent that was removed or marked gone. */
