@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.fusesource.leveldbjni.JniDBFactory;
+import org.fusesource.leveldbjni.internal.NativeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +35,16 @@ final class NativeLibrary {
    * Loads it, once.
    *
    * @throws LinkageError if it cannot be loaded here, such as where {@code java.io.tmpdir} is
-   *     mounted noexec
+   *     mounted noexec, or if its classes have been relocated
    */
   static synchronized JniDBFactory load() {
+    JniDBFactory factory = unpackAndLoad();
+    // The JVM binds a native method only at its first call, and by the name of its class.
+    NativeBuffer.create(1).delete();
+    return factory;
+  }
+
+  private static JniDBFactory unpackAndLoad() {
     if (System.getProperty(PATH_PROPERTY) != null) {
       return JniDBFactory.factory; // the directory is already configured; delete nothing there
     }
