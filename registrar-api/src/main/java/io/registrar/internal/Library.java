@@ -48,11 +48,22 @@ public enum Library {
   private final String floor;
   private final String packages;
   private final List<String> classOfEachJar;
+  private final List<String> prefixes;
 
   Library(String floor, String packages, String... classOfEachJar) {
     this.floor = floor;
     this.packages = packages;
     this.classOfEachJar = List.of(classOfEachJar);
+    // The package of each jar may have been relocated on its own.
+    this.prefixes =
+        Stream.concat(Stream.of(packages), Stream.of(classOfEachJar))
+            .map(name -> name.substring(0, name.lastIndexOf('.') + 1))
+            .toList();
+  }
+
+  /** Whether the class of this name is the library's, also where that has been relocated. */
+  public boolean has(String className) {
+    return prefixes.stream().anyMatch(className::startsWith);
   }
 
   /** The name and the oldest tested version, as {@code docs/packaging.md} has them. */

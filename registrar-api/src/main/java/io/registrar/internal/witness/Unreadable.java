@@ -3,6 +3,7 @@ package io.registrar.internal.witness;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
+import io.registrar.internal.Library;
 import io.registrar.record.UnreadableRecordsException;
 import io.registrar.spi.RecordKey;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Unreadable(List<RecordKey> keys, String cause, long version) {
   private static final int NAMED = 10;
   private static final List<String> NOT_THE_APPLICATION =
-      List.of("java.", "jdk.", "sun.", "com.fasterxml.", "io.registrar.record.");
+      List.of("java.", "jdk.", "sun.", "io.registrar.record.");
   private static final Pattern CLASS_NAME = Pattern.compile("[\\p{L}\\p{N}_.$/-]{1,200}");
 
   public static UnfitRegistryException refusal(UnreadableRecordsException found, long version) {
@@ -67,6 +68,7 @@ public record Unreadable(List<RecordKey> keys, String cause, long version) {
             .takeWhile(frame -> !frame.getClassName().startsWith("io.registrar.record."))
             .filter(
                 frame -> NOT_THE_APPLICATION.stream().noneMatch(frame.getClassName()::startsWith))
+            .filter(frame -> !Library.JACKSON.has(frame.getClassName()))
             .findFirst()
             .map(frame -> " in " + frame)
             .orElse("");

@@ -35,6 +35,7 @@ class RecordRoomsTest {
           .should()
           .onlyDependOnClassesThat(
               resideInAnyPackage(JSON, "com.fasterxml.jackson..", "java..", "org.jspecify..")
+                  .or(name("io.registrar.internal.Library"))
                   .or(name("io.registrar.internal.LostFields")));
 
   @ArchTest

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.ContextualKeyDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StdKeyDeserializer;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
+import io.registrar.internal.Library;
 import io.registrar.internal.LostFields;
 import java.io.IOException;
 import java.util.Set;
@@ -50,7 +51,7 @@ final class LossyKeys extends KeyDeserializer implements ContextualKeyDeserializ
         key.isEnum() || (key.getName().startsWith("java.") && !key.isAssignableFrom(String.class));
     String reader = usual.getClass().getName();
     boolean jacksons =
-        reader.startsWith("com.fasterxml.")
+        Library.JACKSON.has(reader)
             && (usual instanceof StdKeyDeserializer || reader.contains(".jsr310."));
     return converted && jacksons ? new LossyKeys(usual, type, mapper, null) : usual;
   }

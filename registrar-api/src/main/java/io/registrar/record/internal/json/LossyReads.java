@@ -23,6 +23,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.ArrayType;
 import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.databind.type.ReferenceType;
+import io.registrar.internal.Library;
 import io.registrar.internal.LostFields;
 import java.io.IOException;
 import java.util.Set;
@@ -113,7 +114,7 @@ final class LossyReads {
               || (type.isTypeOrSubTypeOf(Set.class)
                   && type.isCollectionLikeType()
                   && !type.getContentType().isEnumType());
-      return mayLose && usual.getClass().getName().startsWith("com.fasterxml.")
+      return mayLose && Library.JACKSON.has(usual.getClass().getName())
           ? new Noting(usual, type, "(the value)")
           : usual;
     }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.util.Converter;
+import io.registrar.internal.Library;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the maps that an embedder's code writes, and whose keys may therefore have any form. */
@@ -63,6 +64,6 @@ final class OwnKeyForms {
       throws JsonMappingException {
     JsonSerializer<?> writer = mapper.getSerializerProviderInstance().findValueSerializer(type);
     return writer instanceof StdDelegatingSerializer
-        || !writer.getClass().getName().startsWith("com.fasterxml.");
+        || !Library.JACKSON.has(writer.getClass().getName());
   }
 }

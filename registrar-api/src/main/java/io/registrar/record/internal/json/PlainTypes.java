@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.registrar.internal.Library;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -192,7 +193,7 @@ final class PlainTypes {
   }
 
   private static boolean isJacksons(Class<?> type) {
-    return type.getName().startsWith("com.fasterxml.jackson");
+    return Library.JACKSON.has(type.getName());
   }
 
   /**
