@@ -34,8 +34,10 @@ class RecordRoomsTest {
           .resideInAPackage(JSON)
           .should()
           .onlyDependOnClassesThat(
-              resideInAnyPackage(JSON, "com.fasterxml.jackson..", "java..", "org.jspecify..")
+              resideInAnyPackage(
+                      JSON, "com.fasterxml.jackson..", "java..", "org.jspecify..", "org.slf4j")
                   .or(name("io.registrar.internal.Library"))
+                  .or(name("io.registrar.internal.ThrottledLog"))
                   .or(name("io.registrar.internal.LostFields")));
 
   @ArchTest

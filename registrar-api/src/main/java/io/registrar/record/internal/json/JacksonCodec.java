@@ -115,7 +115,10 @@ public final class JacksonCodec<V> {
       byte[] known = JsonMapping.write(writer, value);
       return previous == null ? known : keepUnknown(value, known, previous);
     } catch (IOException e) {
-      throw new IllegalArgumentException(IncomparableKeys.reword(explain(e)), e);
+      throw new IllegalArgumentException(
+          RoundTripCheck.missingScalaModule(e, mapping)
+              .orElseGet(() -> IncomparableKeys.reword(explain(e))),
+          e);
     }
   }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import io.registrar.internal.Library;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -86,7 +87,8 @@ final class MeantFields extends ClassValue<List<MeantFields.Meant>> {
         .filter(field -> !field.isTransient() && !ignored.contains(stem(field.getName())))
         .filter(field -> only == null || only.contains(field.getName()))
         .filter(field -> !field.getName().contains("$")) // as Kotlin's for "by lazy"
-        .filter(field -> !field.getDeclaringClass().getName().matches("(java|com.fasterxml)\\..*"))
+        .filter(field -> !field.getDeclaringClass().getName().startsWith("java."))
+        .filter(field -> !Library.JACKSON.has(field.getDeclaringClass().getName()))
         .filter(field -> field.getAnnotated().trySetAccessible())
         .map(
             field ->

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
 import java.util.Optional;
@@ -91,6 +93,10 @@ public final class RoundTripCheck {
           + unlisted.getBaseType().getRawClass().getSimpleName()
           + " has @JsonTypeInfo, so list each of its subtypes in @JsonSubTypes";
     }
+    Optional<String> ofScala = missingScalaModule(e, mapping);
+    if (ofScala.isPresent()) {
+      return what + ofScala.get();
+    }
     if (!(e instanceof InvalidDefinitionException definition) || definition.getType() == null) {
       return what
           + JacksonCodec.explain(e)
@@ -137,6 +143,33 @@ public final class RoundTripCheck {
               + " a record, or annotate its constructor or factory with @JsonCreator";
     }
     return what + component + remedy;
+  }
+
+  /** The remedy, if Jackson has failed to write or read a Scala class for want of its module. */
+  static Optional<String> missingScalaModule(IOException failure, JsonMapping mapping) {
+    Class<?> culprit = null;
+    if (failure instanceof InvalidDefinitionException e && e.getType() != null) {
+      culprit = e.getType().getRawClass();
+    } else if (failure instanceof MismatchedInputException e) {
+      culprit = e.getTargetType(); // the only parameter of a constructor is taken for the whole
+    }
+    if (culprit == null
+        || !isScala(culprit)
+        || mapping.mapper().getRegisteredModuleIds().toString().contains("Scala")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        culprit.getSimpleName()
+            + " is a Scala class; give its codec jackson-module-scala with JsonCodec.withModules,"
+            + " as the section 'Scala' of docs/records.md shows, and give RequestKey.once the"
+            + " RecordType in place of the class");
+  }
+
+  /** Every case class implements {@code scala.Product}. */
+  private static boolean isScala(Class<?> type) {
+    return type.getName().startsWith("scala.")
+        || Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+            .anyMatch(RoundTripCheck::isScala);
   }
 
   private static boolean isKotlin(Class<?> type) {
