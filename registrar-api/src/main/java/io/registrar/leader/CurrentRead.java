@@ -23,6 +23,7 @@ final class CurrentRead {
       throw new IllegalArgumentException("a read's timeout must be positive; got " + timeout);
     }
     Deadline deadline = Deadline.after(timeout);
+    boolean hadEnded = loop.ended().isDone();
     while (true) {
       try {
         Optional<Registrar> leads = loop.registrar();
@@ -36,7 +37,9 @@ final class CurrentRead {
           throw new InterruptedException("interrupted while reading the current records");
         }
         LeaderEnd end = loop.ended().getNow(null);
-        if (end != null || state.closing().isDone()) {
+        // Standing down is a failover like any other, for a read that is under way.
+        boolean goesOn = end == null || (!hadEnded && end.reason() == LeaderEnd.Reason.CLOSED);
+        if (!goesOn || state.closing().isDone()) {
           throw unavailable(
               ", and this master has ended" + (end == null ? "" : " (" + end.explanation() + ")"),
               e);

@@ -84,7 +84,7 @@ final class ElectorLoop {
     this.options = options;
     this.listener = listener;
     this.state = state;
-    this.shutdown = new Shutdown(options.registrar());
+    this.shutdown = new Shutdown(options.registrar(), this::closeState);
     this.candidacy = new Candidacy(state, stepDownSignal, pauseDetector, options);
     this.crashDetection = options.crashDetection().map(state::detectCrashes);
   }
@@ -136,7 +136,10 @@ final class ElectorLoop {
   }
 
   Optional<Watch> holdLead() {
-    return term.flatMap(now -> now.ending.hold());
+    Optional<Term> now = term;
+    return stepDownSignal.isSet() || registrar().isEmpty()
+        ? Optional.empty()
+        : now.flatMap(it -> it.ending.hold());
   }
 
   /** Leaves the election and waits for the current term to release its resources. */
@@ -160,9 +163,9 @@ final class ElectorLoop {
     closing = true;
     standDown();
     if (isCalledFromWithin()) {
-      ended.thenRun(this::closeState);
+      ended.thenRun(shutdown::closeHere);
     } else {
-      shutdown.close(this::closeState);
+      shutdown.close();
     }
   }
 
@@ -362,8 +365,9 @@ final class ElectorLoop {
     state.standingCell.report(StandingEvent.Step.TERM_BEGUN);
     now.startMonitoring(); // before logging, which may block on a hung disk
     if (stepDownSignal.isSet()) { // standDown may have missed this term
-      now.end(TermEnd.CLOSED);
-    } else if (now.isOver()) { // it was told to end before the standing knew of it
+      now.endWhenReleased(TermEnd.CLOSED);
+    }
+    if (now.isOver()) { // it was told to end before the standing knew of it
       state.standingCell.report(StandingEvent.Step.TERM_ENDING);
     }
     LOG.info("{} leads", candidacy.name());

@@ -223,7 +223,8 @@ public class LeaderElector implements AutoCloseable {
    * #handOver}, {@link #standDown} and {@link #close} go on leading, for at most 15 seconds. It
    * does not keep a master from losing the lead. Does not block.
    *
-   * @return empty if this master does not lead, or has been told to give up the lead
+   * @return empty while {@link #registrar} is, or once this master has been told to give up the
+   *     lead
    * @since 1.2.0
    */
   public Optional<Watch> holdLead() {
@@ -405,7 +406,8 @@ public class LeaderElector implements AutoCloseable {
    *
    * <p>Together with any earlier {@link #standDown}, it blocks for at most 20 seconds, or the store
    * timeout if that is longer. A wait for {@linkplain #holdLead holds} extends the 20 seconds by
-   * its own length, to 29 at most. What has not ended by then goes on in the background.
+   * its own length, to 29 at most. What has not ended by then goes on in the background. A second
+   * call waits as the first does, unless a {@link LeaderListener} makes it.
    */
   @Override
   public void close() {

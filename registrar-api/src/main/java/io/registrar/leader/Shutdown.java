@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,8 +49,25 @@ final class Shutdown {
   @GuardedBy("this")
   private Duration spent = Duration.ZERO;
 
-  Shutdown(RegistrarOptions options) {
+  /** When all callers stop waiting for the closing; null until the first waits. */
+  @GuardedBy("this")
+  private @Nullable Deadline closedBy;
+
+  /** Runs once, however many ask for it. */
+  private final FutureTask<?> closing;
+
+  /** The thread that runs the closing, which therefore must not wait for it; null before. */
+  private volatile @Nullable Thread closer;
+
+  Shutdown(RegistrarOptions options, Runnable close) {
     storeTimeout = options.storeTimeout();
+    closing =
+        new FutureTask<>(
+            () -> {
+              closer = Thread.currentThread();
+              close.run();
+            },
+            true);
   }
 
   /** Waits for the first step of a term's end, which has its own limit. */
@@ -87,26 +105,51 @@ final class Shutdown {
     }
   }
 
-  /** Runs the closing on a thread of its own, and waits for it. */
-  void close(Runnable closing) {
-    FutureTask<?> task = new FutureTask<>(closing, true);
-    Deadline end = Deadline.after(left().plus(KEPT_FOR_CLOSING));
-    Thread thread = Daemons.start("leader-close", task);
+  /** Runs the closing on this thread, unless it has begun. Waits for no other thread. */
+  void closeHere() {
+    closing.run();
+  }
+
+  /** Runs the closing on a thread of its own, unless it has begun, and waits for it. */
+  void close() {
+    if (Thread.currentThread().equals(closer)) {
+      return;
+    }
+    boolean first;
+    Deadline end;
+    synchronized (this) {
+      first = closedBy == null;
+      end = closedBy != null ? closedBy : Deadline.after(left().plus(KEPT_FOR_CLOSING));
+      if (first) {
+        Daemons.start("leader-close", closing);
+      }
+      closedBy = end;
+    }
     try {
-      Uninterruptibly.get(end, task);
+      Uninterruptibly.get(end, closing);
     } catch (TimeoutException e) {
       spend(limit());
-      LOG.warn(
-          "the elector has not closed its storage within {}, and goes on with that in the background",
-          DurationText.format(limit().truncatedTo(ChronoUnit.SECONDS)));
-      if (LOG.isDebugEnabled()) { // reading a stack can take seconds on a busy machine
-        LOG.debug("where it is", Daemons.whereIs(thread, limit().toSeconds()));
+      if (first) {
+        warnOfSlowClosing();
       }
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof Error error) {
+      if (!first) {
+        LOG.debug("the closing has failed, as its first caller was told", e);
+      } else if (e.getCause() instanceof Error error) {
         throw error;
+      } else {
+        throw e.getCause() instanceof RuntimeException fault ? fault : new IllegalStateException(e);
       }
-      throw e.getCause() instanceof RuntimeException fault ? fault : new IllegalStateException(e);
+    }
+  }
+
+  private void warnOfSlowClosing() {
+    LOG.warn(
+        "the elector has not closed its storage within {}, and goes on with that in the background",
+        DurationText.format(limit().truncatedTo(ChronoUnit.SECONDS)));
+    Thread thread = closer;
+    if (thread != null && LOG.isDebugEnabled()) { // a stack can take seconds on a busy machine
+      LOG.debug("where it is", Daemons.whereIs(thread, limit().toSeconds()));
     }
   }
 

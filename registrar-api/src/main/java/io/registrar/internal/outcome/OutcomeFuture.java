@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,11 +15,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Callbacks thus never delay the writer, a blocked caller avoids two thread wake-ups, and a
  * callback can wait for a value whose completion is queued behind it.
+ *
+ * <p>A future on which nothing depends is completed by the first thread that sees its value. Only
+ * so can {@code state()} agree, which Java 17 gives no way to override.
  */
 public final class OutcomeFuture<T> extends CompletableFuture<T> {
   /** How soon a waiting callback notices that the future was cancelled or completed by its user. */
   private static final long RECHECK_NANOS = 10_000_000;
 
+  /** Whoever comes first decides which thread completes the future. */
+  private enum Claim {
+    /** A stage depends on it, which must run in its turn. */
+    STAGE,
+    /** A thread has seen the value; a later stage runs at once, as on any future that is done. */
+    READER
+  }
+
+  private final AtomicReference<@Nullable Claim> claim = new AtomicReference<>();
   private final Waiting waiting;
   private volatile @Nullable T early;
   private volatile @Nullable Throwable failure;
@@ -127,12 +140,29 @@ public final class OutcomeFuture<T> extends CompletableFuture<T> {
 
   @Override
   public boolean isDone() {
-    return early != null || super.isDone();
+    return earlyValue() != null || super.isDone();
   }
 
+  /** Overrides the method of Java 19 and later. */
+  public T resultNow() {
+    if (!isDone() || isCompletedExceptionally()) {
+      throw new IllegalStateException("the future has no result: " + this);
+    }
+    return join();
+  }
+
+  /** Every method that adds a stage to this future calls this first. */
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
+    claim(Claim.STAGE);
     return new OutcomeStage<>(this::beforeWaitForStage);
+  }
+
+  private void claim(Claim by) {
+    claim.compareAndSet(null, by);
+    if (claim.get() == Claim.READER) {
+      deliver();
+    }
   }
 
   /** The current thread is about to wait for a stage that depends on this future. */
@@ -194,6 +224,13 @@ public final class OutcomeFuture<T> extends CompletableFuture<T> {
 
   /** The early value; null once the future is complete, as it may have been cancelled first. */
   private @Nullable T earlyValue() {
-    return super.isDone() ? null : early;
+    T value = super.isDone() ? null : early;
+    // The count covers the stages that make no claim, as those of allOf.
+    if (value != null
+        && getNumberOfDependents() == 0
+        && !waiting.writerLock().isHeldByCurrentThread()) {
+      claim(Claim.READER);
+    }
+    return value;
   }
 }

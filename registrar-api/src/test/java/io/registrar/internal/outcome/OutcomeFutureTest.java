@@ -37,6 +37,29 @@ class OutcomeFutureTest {
     assertThat(all).isDone();
   }
 
+  /** The text shows the state that {@code state()} of later Java reads. */
+  @Test
+  void aFutureWithoutStagesIsCompleteOnceItsValueIsSeen() {
+    assertThatThrownBy(future::resultNow).isInstanceOf(IllegalStateException.class);
+    future.settle("done");
+
+    assertThat(future.join()).isEqualTo("done");
+
+    assertThat(future.toString()).contains("Completed normally");
+  }
+
+  @Test
+  void aStageWaitsForItsTurnAlthoughTheValueIsSeen() {
+    future.settle("done");
+    CompletableFuture<String> stage = future.thenApply(value -> value);
+
+    assertThat(future.resultNow()).isEqualTo("done");
+
+    assertThat(stage).isNotDone();
+    future.deliver();
+    assertThat(stage).isCompletedWithValue("done");
+  }
+
   @Test
   void failureReachesWaiters() {
     future.completeExceptionally(new IllegalStateException("no"));
