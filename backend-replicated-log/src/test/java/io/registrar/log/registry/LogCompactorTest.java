@@ -112,6 +112,9 @@ class LogCompactorTest {
         tailOverState.complete((double) leader.tailBytes() / leader.bytes());
         return Optional.of(((Function<LogBase, ?>) arguments[0]).apply(base()));
       }
+      case "isDisplaced" -> {
+        return false;
+      }
       case "feedsALaggard" -> {
         if (laggard) {
           commit("rewritten", new byte[3_000_000]);
