@@ -164,9 +164,10 @@ interface ConnectionRules extends RuleGroup {
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @Rule(
       value = "5.4",
-      expects = "a call ends within its timeout, however many steps and attempts it makes",
+      expects =
+          "a call ends within its timeout, however many steps and attempts it makes, and also beside a call that hangs",
       lookAt =
-          "a request, a login, a repetition or the search for a lost outcome that gets the whole timeout; start one Deadline for the call, and give each step what is left")
+          "a request, a login, a repetition or the search for a lost outcome that gets the whole timeout; a wait without a deadline for a lock or connection that another call holds; start one Deadline for the call, and give each step what is left")
   default void rule_5_4_aTimeoutBoundsTheWholeCall() throws Exception {
     TimeoutTrials trials =
         new TimeoutTrials(proxiedEngine(Optional.empty()), HistoryRules.SEED, time());

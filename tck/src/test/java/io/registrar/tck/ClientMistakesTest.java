@@ -80,6 +80,7 @@ class ClientMistakesTest {
     "TIMES_EACH_STEP, 5.4, open had not;acquire had not;commit had not;a feed's next had not",
     "TIMES_EACH_ATTEMPT, 5.4, confirm had not;read had not;readHead had not;snapshot's next had not;leader had not",
     "RESOLVES_WITH_A_NEW_TIMEOUT, 5.4, commit had not;was lost",
+    "SHARES_ONE_LOCK, 5.4, acquire had not;commit had not;read had not;an earlier acquire;an earlier commit;an earlier read",
     "TRUSTS_A_COMPACTED_LOG, 5.2, that session commits again;FencedException",
     "REFUSED_OPEN_LEAVES_A_THREAD, 6.4, grew in each;connector",
     "CUT_OPEN_LEAVES_A_CONNECTION, 6.4, grew in each;socket"

@@ -69,7 +69,12 @@ enum TimedCall {
       return () -> stage.openFar(timeout);
     }
     Storage far = stage.far();
-    ObservedSession session = filled(stage);
+    return prepare(stage, far, filled(stage), timeout);
+  }
+
+  /** The same, for a registry that is {@link #filled} already. */
+  Part.Body prepare(Stage stage, Storage far, ObservedSession session, Duration timeout)
+      throws StorageException {
     return switch (this) {
       case OPEN -> throw new IllegalStateException("an open has no storage yet");
       case ACQUIRE -> () -> far.acquire("tck", Floor.NONE, timeout);
@@ -101,7 +106,8 @@ enum TimedCall {
     };
   }
 
-  private ObservedSession filled(Stage stage) {
+  /** Acquires the far storage, and commits what the call needs. */
+  ObservedSession filled(Stage stage) {
     BatchKind size = this == PAGE ? BatchKind.MANY_KEYS : BatchKind.SMALL;
     return ObservedRegistry.patiently(
         "7.3",

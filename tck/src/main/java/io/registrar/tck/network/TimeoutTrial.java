@@ -1,7 +1,5 @@
 package io.registrar.tck.network;
 
-import io.registrar.spi.FencedException;
-import io.registrar.spi.UnavailableException;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
@@ -18,10 +16,7 @@ import java.util.concurrent.Executor;
  * @param lost the request whose reply is lost with its connection, counted from 1; 0 for none
  * @param silent the request from which on nothing is answered; 0 for none
  */
-record TimeoutTrial(TimedCall call, Delay delay, int lost, int silent) {
-  static final Duration TIMEOUT = TrialScript.SHORT_TIMEOUT.multipliedBy(4);
-  static final Duration MARGIN = TrialScript.SHORT_TIMEOUT;
-
+record TimeoutTrial(TimedCall call, Delay delay, int lost, int silent) implements TimedTrial {
   /** This exceeds the margin, but a step that has half of the timeout survives it. */
   private static final Duration PART = TIMEOUT.multipliedBy(17).dividedBy(40);
 
@@ -40,14 +35,14 @@ record TimeoutTrial(TimedCall call, Delay delay, int lost, int silent) {
     }
   }
 
-  /**
-   * What became of the call.
-   *
-   * @param faulted whether it met the last of the trial's faults
-   */
-  record Outcome(boolean inTime, boolean faulted, int requests) {}
+  @Override
+  public String subject() {
+    return call.toString();
+  }
 
-  Outcome play(ProxiedEngine engine, StorageTarget target, Executor threads) throws Exception {
+  @Override
+  public Outcome play(ProxiedEngine engine, StorageTarget target, Executor threads)
+      throws Exception {
     FaultInjector loss = FaultInjector.atRequest(lost, Fate.REPLY_LOST);
     FaultInjector silence = FaultInjector.atRequest(silent, Fate.SILENT_AFTER);
     try (TcpProxy delays = TcpProxy.to(engine.address());
@@ -62,7 +57,7 @@ record TimeoutTrial(TimedCall call, Delay delay, int lost, int silent) {
       Outcome outcome;
       try {
         beginDelay(delays);
-        running = Part.start(threads, () -> make(prepared));
+        running = TimedTrial.start(threads, prepared);
         boolean waited = !running.endsWithin(PART);
         endDelay(delays, stage.proxy);
         boolean inTime = running.endsWithin(TIMEOUT.plus(MARGIN).minus(PART));
@@ -96,15 +91,8 @@ record TimeoutTrial(TimedCall call, Delay delay, int lost, int silent) {
     }
   }
 
-  private static void make(Part.Body prepared) throws Exception {
-    try {
-      prepared.play();
-    } catch (UnavailableException | FencedException allowed) {
-      // The other trials judge a call's answer; this one judges only its time.
-    }
-  }
-
-  String lateness() {
+  @Override
+  public String lateness() {
     return String.format(
         Locale.ROOT,
         "%s had not ended %,d ms after its timeout of %,d ms: %s%s%s",

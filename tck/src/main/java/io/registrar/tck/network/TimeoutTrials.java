@@ -7,8 +7,8 @@ import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.tck.history.Finding;
+import io.registrar.tck.network.TimedTrial.Outcome;
 import io.registrar.tck.network.TimeoutTrial.Delay;
-import io.registrar.tck.network.TimeoutTrial.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** [Internal] Checks that a timeout bounds each kind of call as a whole. An instance runs once. */
+/**
+ * [Internal] Checks that a timeout bounds each kind of call as a whole, also beside a call that
+ * hangs. An instance runs once.
+ */
 public final class TimeoutTrials {
   /** Most of these trials have one storage, so they need the connections of eight other trials. */
   private static final int LANES = 20;
@@ -44,8 +47,8 @@ public final class TimeoutTrials {
   private final Semaphore lanes = new Semaphore(LANES, true);
   private final AtomicInteger registries = new AtomicInteger();
   private final AtomicInteger faulted = new AtomicInteger();
-  private final Set<TimedCall> decided = ConcurrentHashMap.newKeySet();
-  private final Map<TimedCall, String> late = new ConcurrentHashMap<>();
+  private final Set<String> decided = ConcurrentHashMap.newKeySet();
+  private final Map<String, String> late = new ConcurrentHashMap<>();
   private final Queue<String> excused = new ConcurrentLinkedQueue<>();
 
   /**
@@ -69,7 +72,10 @@ public final class TimeoutTrials {
     List<TimedCall> calls =
         Stream.of(TimedCall.values()).filter(it -> it.isOfferedBy(storage)).toList();
     try {
-      together(calls.stream().map(call -> () -> tryOut(call)));
+      together(
+          Stream.<Part.Body>concat(
+              calls.stream().map(call -> () -> tryOut(call)),
+              OverlapTrial.ALL.stream().map(trial -> () -> judge(trial))));
     } finally {
       threads.shutdownNow();
     }
@@ -77,13 +83,15 @@ public final class TimeoutTrials {
       throw new Finding("5.4", String.join("\n    ", new TreeMap<>(late).values()));
     } else if (!excused.isEmpty()) {
       throw new MachineTooBusy(excused.peek() + "; repeat the test");
-    } else if (decided.stream().allMatch(TimedCall::waits)) {
+    } else if (calls.stream().noneMatch(it -> !it.waits() && decided.contains(it.toString()))) {
       throw HookFailed.idleDetour();
     }
     return faulted
         + " calls met their fault"
         + Undecided.suffix(
-            calls.stream()
+            Stream.concat(
+                    calls.stream().map(TimedCall::toString),
+                    OverlapTrial.ALL.stream().map(OverlapTrial::subject))
                 .filter(it -> !decided.contains(it))
                 .map(it -> it + ", which did not wait for the engine")
                 .toList());
@@ -120,7 +128,7 @@ public final class TimeoutTrials {
     return trials;
   }
 
-  private int judge(TimeoutTrial trial) throws Exception {
+  private int judge(TimedTrial trial) throws Exception {
     lanes.acquire();
     try {
       return repeat(trial);
@@ -132,10 +140,10 @@ public final class TimeoutTrials {
   /**
    * Repeats a trial until it has a verdict, and returns the requests of a call that was in time.
    */
-  private int repeat(TimeoutTrial trial) throws Exception {
+  private int repeat(TimedTrial trial) throws Exception {
     int unexcused = 0;
     String why = "";
-    for (int tried = 0; tried < TRIES && !late.containsKey(trial.call()); tried++) {
+    for (int tried = 0; tried < TRIES && !late.containsKey(trial.subject()); tried++) {
       MachineLoad load = MachineLoad.watch();
       try {
         Outcome outcome =
@@ -144,7 +152,7 @@ public final class TimeoutTrials {
         if (!outcome.inTime()) {
           why = starved.map(it -> it + ", which may explain that ").orElse("") + trial.lateness();
           if (starved.isEmpty() && ++unexcused == LATE_TO_FAIL) {
-            late.putIfAbsent(trial.call(), why);
+            late.putIfAbsent(trial.subject(), why);
           }
         } else if (outcome.faulted() || why.isEmpty() || tried == TRIES - 1) {
           // Background traffic can make a repetition miss the fault, so such a one is repeated too.
@@ -162,9 +170,10 @@ public final class TimeoutTrials {
     return 0;
   }
 
-  private void count(TimeoutTrial trial, Outcome outcome) {
-    if (outcome.faulted() && trial.delay() != Delay.NONE) {
-      decided.add(trial.call());
+  private void count(TimedTrial trial, Outcome outcome) {
+    boolean onlyCountsRequests = trial instanceof TimeoutTrial one && one.delay() == Delay.NONE;
+    if (outcome.faulted() && !onlyCountsRequests) {
+      decided.add(trial.subject());
       faulted.incrementAndGet();
     }
   }

@@ -9,6 +9,8 @@ public enum ClientMistake {
   TIMES_EACH_ATTEMPT,
   /** Gives the whole timeout only to the last request that resolves a lost reply. */
   RESOLVES_WITH_A_NEW_TIMEOUT,
+  /** Makes all requests under one lock, and waits for it without a deadline. */
+  SHARES_ONE_LOCK,
   /** Takes a compacted log for a complete one, as soon as it has an entry again. */
   TRUSTS_A_COMPACTED_LOG,
   /** Leaves a thread when the engine's port refuses an open. */

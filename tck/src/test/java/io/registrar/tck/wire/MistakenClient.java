@@ -35,6 +35,11 @@ final class MistakenClient extends WireClient {
 
   @Override
   Reply ask(WireMessage request, Deadline end) throws IOException {
+    if (mistake == ClientMistake.SHARES_ONE_LOCK) {
+      synchronized (this) {
+        return super.ask(request, end);
+      }
+    }
     try {
       return super.ask(request, anewIf(ClientMistake.TIMES_EACH_STEP, end));
     } catch (IOException e) {
