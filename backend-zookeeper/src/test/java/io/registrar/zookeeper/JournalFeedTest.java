@@ -5,6 +5,7 @@ import static io.registrar.zookeeper.Registries.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.relay.SilencingRelay;
 import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeEvent;
@@ -203,6 +204,22 @@ class JournalFeedTest {
     assertReaches(feed, version);
     assertReaches(feed, commit(session, "a", "3"));
     awaitOneWatch();
+  }
+
+  @Test
+  void goesOnAfterItsConnectionHasDiedInSilence() throws Exception {
+    try (SilencingRelay relay = new SilencingRelay(server.address());
+        Storage far =
+            Registries.open(
+                "zk://127.0.0.1:" + relay.address().getPort() + "/feed",
+                Map.of("zk_session_timeout", "4secs"));
+        ChangeFeed feed = ((MergedChanges) far).mergedChanges(0)) {
+      commit(session, "a", "1");
+      assertThat(SilencingRelay.nextVersion(feed)).isEqualTo(1);
+      relay.silence();
+      commit(session, "a", "2");
+      assertThat(SilencingRelay.nextVersion(feed)).isEqualTo(2);
+    }
   }
 
   @Test

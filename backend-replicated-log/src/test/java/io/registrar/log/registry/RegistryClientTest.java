@@ -4,6 +4,7 @@ import static io.registrar.log.registry.EnsembleTest.awaitVote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.relay.SilencingRelay;
 import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.fixture.tls.CertificateAuthority.Issued;
 import io.registrar.log.internal.port.MemberAddress;
@@ -99,6 +100,22 @@ class RegistryClientTest {
       assertThat(second.status(CALL).figures()).containsEntry("log_ensemble_size", 2L);
       assertThatThrownBy(() -> second.removeMember(9, Duration.ofMillis(1), sentence -> {}))
           .isInstanceOf(UnavailableException.class);
+    }
+  }
+
+  /** It is long, because the client waits 20 seconds for a keepalive. */
+  @Tag("full")
+  @Test
+  void aFeedGoesOnAfterItsConnectionHasDiedInSilence() throws Exception {
+    StorageSession session = EnsembleTest.lead(members.get(0));
+    EnsembleTest.put(session, "a", "1");
+    try (SilencingRelay relay = new SilencingRelay(address(1));
+        RegistryClient second = RegistryClient.open(relay.address(), client);
+        ChangeFeed feed = second.changes(0)) {
+      assertThat(SilencingRelay.nextVersion(feed)).isEqualTo(1);
+      relay.silence();
+      EnsembleTest.put(session, "b", "2");
+      assertThat(SilencingRelay.nextVersion(feed)).isEqualTo(2);
     }
   }
 
