@@ -2,6 +2,7 @@ package io.registrar.release.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.api.Listing;
 import io.registrar.fixture.checkout.Checkout;
 import io.registrar.release.PromisedLines;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.registrar.release.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.api.Listing;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -1,5 +1,6 @@
 package io.registrar.release.api;
 
+import io.registrar.fixture.api.Listing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.registrar.release.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Registrar;
+import io.registrar.fixture.api.Listing;
 import io.registrar.release.PromisedLines;
 import java.io.IOException;
 import java.util.List;
