@@ -1,5 +1,6 @@
 package io.registrar.release.api;
 
+import io.registrar.fixture.api.LabelledType;
 import io.registrar.fixture.api.Listing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,9 +15,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Adds the release on the class path to the listing: {@code PromiseRelease LISTING JAR...}. All
- * public types of the jars are promised, the types listed already, and whatever their signatures
- * name. {@code tests/releases/add-release} runs it.
+ * Adds the release on the class path to the listing: {@code PromiseRelease LISTING
+ * JAR_OR_MODULE...}. It promises all public types of the jars, the types of the modules' folders
+ * whose label says so, the types listed already, and whatever their signatures name. {@code
+ * tests/releases/add-release} runs it.
  */
 final class PromiseRelease {
   private static final Pattern OWN_TYPE =
@@ -35,14 +37,21 @@ final class PromiseRelease {
     }
     int before = listing.lines().size();
     Set<String> names = new TreeSet<>(listing.types());
-    for (String jar : List.of(arguments).subList(1, arguments.length)) {
-      names.addAll(typesOf(jar));
+    for (String source : List.of(arguments).subList(1, arguments.length)) {
+      names.addAll(source.endsWith(".jar") ? typesOf(source) : labelledIn(Path.of(source)));
     }
     do {
       listing = listing.with(load(names));
     } while (names.addAll(namedIn(listing)));
     Files.write(file, listing.lines());
     System.out.println(listing.lines().size() - before + " signatures added to " + file);
+  }
+
+  private static List<String> labelledIn(Path module) throws IOException {
+    return LabelledType.in(module).stream()
+        .filter(LabelledType::isPromised)
+        .map(LabelledType::name)
+        .toList();
   }
 
   private static List<String> typesOf(String jar) throws IOException {
