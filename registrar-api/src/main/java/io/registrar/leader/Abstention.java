@@ -2,7 +2,6 @@ package io.registrar.leader;
 
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.ElectionCheck;
-import io.registrar.internal.calls.Place;
 import io.registrar.spi.Election;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
@@ -20,7 +19,6 @@ import org.slf4j.LoggerFactory;
 final class Abstention {
   private static final Logger LOG = LoggerFactory.getLogger(Abstention.class);
   private static final Duration ASKS_EVERY = Duration.ofSeconds(1);
-  private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(5);
 
   /** Longer than a failover with the default lease. */
   private static final Duration WARNS_AFTER = Duration.ofSeconds(30);
@@ -34,7 +32,9 @@ final class Abstention {
       "; if that instance has a new disk, only a leader can admit it, so restart this one without"
           + " neverLead(), registrar.never-lead or --never_lead until that one is in order";
 
-  private final ElectorState state;
+  private final CurrentStorage storage;
+  private final Candidates candidates;
+  private final boolean neverLeads;
   private final StepDownSignal stepDownSignal;
   private final DeduplicatedWarning outage = new DeduplicatedWarning(LOG);
   private final DeduplicatedWarning vacancy = new DeduplicatedWarning(LOG);
@@ -45,8 +45,14 @@ final class Abstention {
    */
   private volatile Optional<Deadline> vacant = Optional.empty();
 
-  Abstention(ElectorState state, StepDownSignal stepDownSignal) {
-    this.state = state;
+  Abstention(
+      CurrentStorage storage,
+      Candidates candidates,
+      StepDownSignal stepDownSignal,
+      ElectorSettings settings) {
+    this.storage = storage;
+    this.candidates = candidates;
+    this.neverLeads = settings.neverLeads();
     this.stepDownSignal = stepDownSignal;
   }
 
@@ -58,9 +64,7 @@ final class Abstention {
   }
 
   private String explanation() {
-    return state.storage().flatMap(OpenStorage::members).isPresent()
-        ? NO_LEADER + NEW_DISK
-        : NO_LEADER;
+    return storage.members().isPresent() ? NO_LEADER + NEW_DISK : NO_LEADER;
   }
 
   /**
@@ -69,11 +73,11 @@ final class Abstention {
    * @throws StorageException as a campaign would, except for an outage
    */
   void sitOut() throws StorageException, InterruptedException {
-    Optional<Election> election = state.election();
+    Optional<Election> election = storage.election();
     if (election.isPresent() && stepDownSignal.interruptibly(() -> isLed(election.get()))) {
       vacant = Optional.empty();
       vacancy.ended("a master leads again");
-    } else if (vacant.isEmpty() && state.neverLeads()) {
+    } else if (vacant.isEmpty() && neverLeads) {
       vacant = Optional.of(Deadline.after(WARNS_AFTER));
     }
     warning().ifPresent(any -> vacancy.warn("this master never leads", explanation()));
@@ -85,11 +89,7 @@ final class Abstention {
       check.requireUsable();
     }
     try {
-      boolean led =
-          state
-              .calls
-              .make(Place.ELECTION, ANSWERED_WITHIN, () -> election.leader(ANSWERED_WITHIN))
-              .isPresent();
+      boolean led = candidates.leaderOf(election).isPresent();
       outage.ended("the election can be reached again");
       return led;
     } catch (UnavailableException e) {

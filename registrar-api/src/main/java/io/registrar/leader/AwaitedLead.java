@@ -23,8 +23,9 @@ final class AwaitedLead {
 
   private AwaitedLead() {}
 
-  static Registrar within(Duration timeout, ElectorLoop loop, ElectorState state)
+  static Registrar within(Duration timeout, ElectorLoop loop)
       throws UnavailableException, InterruptedException {
+    ElectorState state = loop.state;
     if (state.neverLeads()) {
       throw new UnavailableException("this master never leads; send writes to the leader");
     }
@@ -50,10 +51,10 @@ final class AwaitedLead {
             "this master cannot lead: " + why.words(),
             now.phase() == Phase.ENDED ? why.cause() : null);
       } else if (unreadable.test(now)) {
-        repairedBy = storedVersion(state, deadline);
+        repairedBy = storedVersion(state.storage.open(), deadline);
       }
     } while (!deadline.hasPassed());
-    LeaderHealth now = state.health();
+    LeaderHealth now = state.monitor.health();
     String why = now.isInOrder() ? "it stands by, as when another leads" : now.explanation();
     throw new UnavailableException(
         "this master does not lead after " + DurationText.format(timeout) + ": " + why,
@@ -64,8 +65,7 @@ final class AwaitedLead {
    * Returns the storage's latest version, or 0 if it is unknown. A record that was unreadable at an
    * earlier version may have been repaired since.
    */
-  private static long storedVersion(ElectorState state, Deadline deadline) {
-    Optional<OpenStorage> open = state.storage();
+  private static long storedVersion(Optional<OpenStorage> open, Deadline deadline) {
     try {
       Duration limit = deadline.atMost(HEAD_WITHIN).left().plusMillis(1);
       return open.isEmpty() ? 0 : StoredRegistry.head(open.get().storage(), limit).version();

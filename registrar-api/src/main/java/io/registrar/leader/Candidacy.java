@@ -1,12 +1,13 @@
 package io.registrar.leader;
 
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.leader.HoldBackLog.Reason;
+import io.registrar.leader.internal.PendingRepair;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -51,10 +52,10 @@ import org.slf4j.LoggerFactory;
  *       check of the storage, and then at most 10 s for a copy.
  *   <li><b>It has just resigned.</b> {@link #yieldToOthers} waits until another leads, for ten
  *       seconds at most.
- *   <li><b>It pauses.</b> {@link ElectorLoop} waits for its {@link Backoff} after a term or a
+ *   <li><b>It pauses.</b> {@code ElectorLoop} waits for its {@code Backoff} after a term or a
  *       failed attempt, unless it follows a move. {@link #campaign} waits half a second after the
  *       election was unreachable.
- *   <li><b>It has not got that far.</b> {@link ElectorLoop} first needs this master's address, an
+ *   <li><b>It has not got that far.</b> {@code ElectorLoop} first needs this master's address, an
  *       open storage, and the return of the listener's {@code standBy}.
  *   <li><b>The registry has moved away</b> ({@link Standing#move}). {@link #awaitChance} then ends
  *       the candidacy with the refusal that names the target.
@@ -83,7 +84,11 @@ final class Candidacy {
   private static final long POLL_MILLIS = 100;
   private static final Duration RESTART_PAUSE = Duration.ofSeconds(1);
 
-  private final ElectorState state;
+  private final LocalCopy copy;
+  private final Candidates candidates;
+  private final HealthMonitor monitor;
+  private final PendingRepair repair;
+  private final boolean neverLeads;
   private final StepDownSignal stepDownSignal;
   private final PauseDetector pauseDetector;
   private final Duration patience;
@@ -105,16 +110,23 @@ final class Candidacy {
   private Deadline restartAllowed = Deadline.after(Duration.ZERO);
 
   Candidacy(
-      ElectorState state,
+      CurrentStorage storage,
+      Candidates candidates,
+      HealthMonitor monitor,
+      PendingRepair repair,
       StepDownSignal stepDownSignal,
       PauseDetector pauseDetector,
       ElectorSettings settings) {
-    this.state = state;
+    this.copy = storage.copy;
+    this.candidates = candidates;
+    this.monitor = monitor;
+    this.repair = repair;
+    this.neverLeads = settings.neverLeads();
     this.stepDownSignal = stepDownSignal;
     this.pauseDetector = pauseDetector;
     this.patience = settings.patience();
-    this.abstention = new Abstention(state, stepDownSignal);
-    state.addedWarnings.add(abstention::warning);
+    this.abstention = new Abstention(storage, candidates, stepDownSignal, settings);
+    monitor.addedWarnings.add(abstention::warning);
   }
 
   /** After a handover, gives other masters time to take over (reason 7). */
@@ -126,12 +138,12 @@ final class Candidacy {
   }
 
   private boolean wouldRefuse() {
-    return state.standing().yields();
+    return monitor.standing().yields();
   }
 
   private boolean anotherLeads() {
     try {
-      return state.leader().isPresent();
+      return candidates.leader().isPresent();
     } catch (UnavailableException e) {
       LOG.debug("cannot determine whether another master leads", e);
       return false;
@@ -150,8 +162,7 @@ final class Candidacy {
    */
   Leadership campaign(Election election)
       throws StorageException, UnfitRegistryException, InterruptedException {
-    if (!state.neverLeads()
-        && !stepDownSignal.interruptibly(() -> state.copy().await(COPY_WITHIN))) {
+    if (!neverLeads && !stepDownSignal.interruptibly(() -> copy.await(COPY_WITHIN))) {
       LOG.info("this master stands for election without a copy of the records");
     }
     HoldBack holdBack =
@@ -165,9 +176,9 @@ final class Candidacy {
       try {
         Optional<Leadership> won = campaignFor(round, election);
         warning.ended("the election can be reached again");
-        state.standingCell.report(StandingEvent.Step.ELECTION_ANSWERED);
+        monitor.report(StandingEvent.Step.ELECTION_ANSWERED);
         if (won.isPresent()) {
-          LOG.info("{} was elected", name());
+          LOG.info("{} was elected", candidates.name());
           return won.get();
         }
         Deadline promptly = Deadline.after(SLOW_ANSWER);
@@ -182,7 +193,7 @@ final class Candidacy {
         if (!stepDownSignal.isSet()) { // otherwise the step-down interrupt caused this
           String why = String.valueOf(e.getMessage());
           warning.warn("the election cannot be reached; trying again", why);
-          state.standingCell.report(new StandingEvent.ElectionNotReached(why));
+          monitor.report(new StandingEvent.ElectionNotReached(why));
         }
         round = ROUND;
         stepDownSignal.pause(PAUSE_MILLIS);
@@ -194,17 +205,16 @@ final class Candidacy {
   void awaitChance() throws StorageException, UnfitRegistryException, InterruptedException {
     while (true) {
       Standing now = restartThreads();
-      if (state.neverLeads() || now.staysOut()) {
-        holdBackLog.holdsBack(state.neverLeads() ? Reason.NEVER_LEADS : Reason.LATE_RUN, now);
+      if (neverLeads || now.staysOut()) {
+        holdBackLog.holdsBack(neverLeads ? Reason.NEVER_LEADS : Reason.LATE_RUN, now);
         abstention.sitOut();
-      } else if (!state.monitor.files.ofStorage()
-          && (now.mayCampaign() || state.repair().isAsked())) {
+      } else if (!monitor.files.ofStorage() && (now.mayCampaign() || repair.isAsked())) {
         return;
       } else {
         if (now.phase() == Standing.Phase.STANDING_BY) {
           holdBackLog.holdsBack(Reason.WOULD_FAIL, now);
         }
-        state.copy().refresh(Duration.ZERO);
+        copy.refresh(Duration.ZERO);
         stepDownSignal.pause(POLL_MILLIS);
       }
     }
@@ -215,7 +225,7 @@ final class Candidacy {
     awaitChance();
     Optional<Reason> reason = holdBack.reason(System.nanoTime()); // reasons 4 and 5
     while (reason.isPresent()) {
-      holdBackLog.holdsBack(reason.get(), state.standing());
+      holdBackLog.holdsBack(reason.get(), monitor.standing());
       if (anotherLeads()) {
         holdBack.anotherLeads(System.nanoTime());
       }
@@ -232,7 +242,7 @@ final class Candidacy {
    * @throws UnfitRegistryException if the registry is known to have moved; it names the target
    */
   private Standing restartThreads() throws UnfitRegistryException {
-    Standing now = state.standing();
+    Standing now = monitor.standing();
     if (now.move().isPresent()) {
       throw now.move().get();
     }
@@ -240,7 +250,7 @@ final class Candidacy {
       restartPause = failsAgain.hasPassed() ? RESTART_PAUSE : longer(restartPause);
       restartAllowed = Deadline.after(restartPause);
       failsAgain = Deadline.after(restartPause.plus(LONGEST_ROUND));
-      state.keepWarm();
+      candidates.keepWarm();
     }
     return now;
   }
@@ -262,7 +272,7 @@ final class Candidacy {
   /** A third party's election may throw anything, and may well work at the next attempt. */
   Optional<Leadership> campaignOnce(Election election, Duration round) throws StorageException {
     try {
-      return state.calls.make(Place.ELECTION, round, () -> election.campaign(state.self(), round));
+      return candidates.campaign(election, round);
     } catch (RuntimeException e) {
       fault.warn("the election has failed unexpectedly", e);
       throw new UnavailableException("the election has thrown " + e, e);
@@ -273,16 +283,10 @@ final class Candidacy {
   Optional<Leadership> campaignNow(Election election)
       throws StorageException, InterruptedException {
     try {
-      return state.standing().staysOut() ? Optional.empty() : campaignFor(ROUND, election);
+      return monitor.standing().staysOut() ? Optional.empty() : campaignFor(ROUND, election);
     } catch (UnavailableException e) {
       LOG.warn("the election on the move's target is unreachable: {}", e.getMessage());
       return Optional.empty();
     }
-  }
-
-  /** This master's address, or its id if it has none. */
-  String name() {
-    String address = state.self().address();
-    return address.isEmpty() ? state.self().id() : address;
   }
 }

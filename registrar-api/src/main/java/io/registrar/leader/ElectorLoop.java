@@ -15,6 +15,7 @@ import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.record.Records;
 import io.registrar.spi.Election;
@@ -39,9 +40,10 @@ final class ElectorLoop {
       Set.of(TermEnd.Remedy.NONE, TermEnd.Remedy.TRY_AGAIN);
   private static final long DIRECTORY_POLL_MILLIS = 200;
 
+  final ElectorState state;
+  final CurrentTerm term = new CurrentTerm();
   private final ElectorSettings options;
   private final LeaderListener listener;
-  private final ElectorState state;
   private final StepDownSignal stepDownSignal = new StepDownSignal();
   private final Candidacy candidacy;
   private final Shutdown shutdown;
@@ -51,12 +53,6 @@ final class ElectorLoop {
   private final CompletableFuture<LeaderEnd> ended = new CompletableFuture<>();
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private final PauseDetector pauseDetector = new PauseDetector(System.nanoTime());
-
-  /**
-   * The current term, which stays here while it ends; empty between terms. Only the elector's
-   * thread writes it.
-   */
-  private volatile Optional<Term> term = Optional.empty();
 
   /** True once {@link #close} is called. An elector that only stands down still answers reads. */
   private volatile boolean closing;
@@ -78,33 +74,50 @@ final class ElectorLoop {
 
   private boolean warmedUp;
 
-  ElectorLoop(
-      StorageSource source, ElectorSettings options, LeaderListener listener, ElectorState state) {
-    this.openings = new StorageOpenings(source, state, stepDownSignal);
+  ElectorLoop(StorageSource source, ElectorSettings options, LeaderListener listener) {
+    this.state = new ElectorState(source, options);
+    this.openings =
+        new StorageOpenings(
+            source, state.storage, state.standingCell, state.calls, stepDownSignal, options);
     this.options = options;
     this.listener = listener;
-    this.state = state;
     this.shutdown = new Shutdown(options.registrar(), this::closeState);
-    this.candidacy = new Candidacy(state, stepDownSignal, pauseDetector, options);
-    this.crashDetection = options.crashDetection().map(state::detectCrashes);
+    this.candidacy =
+        new Candidacy(
+            state.storage,
+            state.candidates,
+            state.monitor,
+            state.repair(),
+            stepDownSignal,
+            pauseDetector,
+            options);
+    this.crashDetection = options.crashDetection().map(this::detectCrashes);
+  }
+
+  private CrashDetection detectCrashes(CrashAddress address) {
+    return CrashDetection.start(
+        address,
+        state.candidates.self().id(),
+        () -> state.copy().last().map(it -> it.registry().records()),
+        state.storage::election);
   }
 
   void begin() {
     stopTimer = state.calls.watcher.every(CallWatcher.PERIOD, this::onTimer);
-    state.monitor.start(state);
+    state.monitor.start();
     thread.start();
   }
 
   private void onTimer() {
     pauseDetector.woken(System.nanoTime());
-    term.ifPresent(Term::endIfBeyondLimit);
+    term.endIfBeyondLimit();
     state.lateRuns.overdue().ifPresent(any -> stepDownSignal.set());
   }
 
   /** Returns the registrar, or empty once the current term has been told to end. */
   Optional<Registrar> registrar() {
     return state.standing().phase() == Standing.Phase.LEADING
-        ? term.filter(now -> !now.isOver()).map(Term::registrar)
+        ? term.running().map(Term::registrar)
         : Optional.empty();
   }
 
@@ -122,44 +135,36 @@ final class ElectorLoop {
       throw new IllegalStateException("a move waits for the listener; call it on another thread");
     }
     Term now =
-        term.filter(current -> !current.isOver())
-            .orElseThrow(() -> new UnavailableException("this master does not lead"));
+        term.running().orElseThrow(() -> new UnavailableException("this master does not lead"));
     TopPackage.access().behind(now.registrar()).requireMayMove();
     @SuppressWarnings("deprecation") // deprecated for embedders, because the elector does it here
     RegistrarOptions there = state.placement().options().movedTo(place.backend());
     OpenStorage opened = OpenStorage.openTarget(target, there);
-    return new PendingMove(target, opened).run(now, state.self(), opened.moveHere(place, progress));
-  }
-
-  void handOver(TermEnd how) {
-    term.filter(Term::canBeHandedOver).ifPresent(now -> now.endWhenReleased(how));
+    return new PendingMove(target, opened)
+        .run(now, state.candidates.self(), opened.moveHere(place, progress));
   }
 
   Optional<Watch> holdLead() {
-    Optional<Term> now = term;
+    Optional<Term> now = term.running();
     return stepDownSignal.isSet() || registrar().isEmpty()
         ? Optional.empty()
-        : now.flatMap(it -> it.ending.hold());
+        : now.flatMap(Term::hold);
   }
 
   /** Leaves the election and waits for the current term to release its resources. */
   void standDown() {
-    requireMayAwaitEnd();
+    term.requireMayAwaitEnd();
     stepDownSignal.set();
-    term.ifPresent(now -> now.endWhenReleased(TermEnd.CLOSED));
+    term.standDown();
     if (!isCalledFromWithin()) {
-      term.ifPresent(now -> shutdown.awaitHolds(now.ending));
-      shutdown.awaitStop(stopped, () -> term.isPresent());
+      term.awaitHolds(shutdown);
+      shutdown.awaitStop(stopped, term::exists);
     }
-  }
-
-  void markEnding() {
-    term.ifPresent(now -> now.ending.markEnding());
   }
 
   /** As {@link #standDown}, and closes the storage. */
   void close() {
-    requireMayAwaitEnd();
+    term.requireMayAwaitEnd();
     closing = true;
     standDown();
     if (isCalledFromWithin()) {
@@ -177,17 +182,9 @@ final class ElectorLoop {
     }
   }
 
-  private void requireMayAwaitEnd() {
-    term.ifPresent(now -> TopPackage.access().behind(now.registrar()).requireMayAwaitEnd());
-  }
-
   /** Whether the loop waits for the calling thread, which therefore must not wait for it. */
-  boolean isCalledFromWithin() {
-    return Thread.currentThread() == thread || isCalledByListener();
-  }
-
-  boolean isCalledByListener() {
-    return term.filter(Term::isCalledByMaster).isPresent();
+  private boolean isCalledFromWithin() {
+    return Thread.currentThread() == thread || term.isCalledByListener();
   }
 
   private void run() {
@@ -195,7 +192,7 @@ final class ElectorLoop {
     try {
       end = loop();
       if (!closing && STILL_READABLE.contains(end.remedy())) { // this master still answers reads
-        state.keepWarm();
+        state.candidates.keepWarm();
       }
     } catch (InterruptedException e) {
       LOG.debug("standing down", e);
@@ -217,7 +214,7 @@ final class ElectorLoop {
   }
 
   private TermEnd loop() throws InterruptedException {
-    state.listensAt(stepDownSignal.await(options.address()));
+    state.storage.listensAt(stepDownSignal.await(options.address()));
     while (true) {
       TermEnd why = openings.isFirst() ? tryToLead().atFirstOpening() : tryToLead();
       if (stepDownSignal.isSet()) {
@@ -242,10 +239,10 @@ final class ElectorLoop {
         openings.discard();
       }
       // Follow the storage before pausing, so that listeners see the next leader's changes at once.
-      state.keepWarm();
+      state.candidates.keepWarm();
       standBy();
       stepDownSignal.pause(backoff.nextMillis());
-      if (why.reason() == LeaderEnd.Reason.RESIGNED && state.election().isPresent()) {
+      if (why.reason() == LeaderEnd.Reason.RESIGNED && state.storage.election().isPresent()) {
         candidacy.yieldToOthers();
       }
     }
@@ -256,13 +253,13 @@ final class ElectorLoop {
    * So it neither ends nor opens that path, until its own directory is back.
    */
   private void awaitOwnDirectory(TermEnd why) throws InterruptedException {
-    boolean remote = state.storage().filter(OpenStorage::isRemote).isPresent();
+    boolean remote = state.storage.open().filter(OpenStorage::isRemote).isPresent();
     if (remote && why.standsByAgain(AfterLostLead.STANDBY) && !state.monitor.files.ofStorage()) {
       return;
     }
     warning.warn("this master does not lead, and stays up for its records", why.explanation());
     state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
-    state.keepWarm();
+    state.candidates.keepWarm();
     standBy();
     while (state.monitor.files.foundAnother()) {
       stepDownSignal.pause(DIRECTORY_POLL_MILLIS);
@@ -275,7 +272,7 @@ final class ElectorLoop {
     try {
       storage = openings.open();
     } catch (UnfitRegistryException e) {
-      return Takeover.refused(e, state, options);
+      return Takeover.refused(e, state.standing(), state.storage);
     } catch (StorageException | IllegalArgumentException e) {
       return TermEnd.notOpened(e);
     }
@@ -284,7 +281,7 @@ final class ElectorLoop {
       lease = awaitLease(storage);
       return takeOver(storage, lease);
     } catch (UnfitRegistryException e) {
-      return Takeover.refused(e, state, options);
+      return Takeover.refused(e, state.standing(), state.storage);
     } catch (StorageException e) {
       return TermEnd.notElected(e);
     } finally {
@@ -302,13 +299,10 @@ final class ElectorLoop {
     Election election = storage.election().get();
 
     if (election instanceof Succession succession) {
-      succession.refuseWhile(() -> state.neverLeads() || !state.health().isInOrder());
-      succession.handOverWith(
-          first -> term.ifPresent(now -> now.endAfter(first, TermEnd.SLOW_DISK)));
-      succession.leaveLeadWith(
-          first -> term.ifPresent(now -> now.endAfter(first, TermEnd.ANOTHER_DIRECTORY)));
+      succession.refuseWhile(() -> state.neverLeads() || !state.monitor.health().isInOrder());
+      term.offerTo(succession);
     }
-    state.announce();
+    state.candidates.announce();
     Leadership won = offered(election, win(election));
     ElectionLease lease =
         new ElectionLease(
@@ -334,7 +328,7 @@ final class ElectorLoop {
       }
       justMoved = Optional.empty();
     }
-    state.keepWarm();
+    state.candidates.keepWarm();
     state.standingCell.report(StandingEvent.Step.CANDIDACY_BEGUN);
     standBy();
     warmUp();
@@ -346,7 +340,7 @@ final class ElectorLoop {
     Optional<Records> moved = justMoved;
     justMoved = Optional.empty();
     try (StandingCell.Reporter reporter = state.standingCell.reporter()) {
-      Registrar registrar = Takeover.run(state, storage, moved, reporter);
+      Registrar registrar = Takeover.run(state.storage, state.repair(), storage, moved, reporter);
       try {
         return lead(new Term(registrar, reporter, lease, this::afterLostLead));
       } catch (RuntimeException | Error e) {
@@ -361,46 +355,43 @@ final class ElectorLoop {
   }
 
   private TermEnd lead(Term now) {
-    term = Optional.of(now);
+    term.set(Optional.of(now));
     state.standingCell.report(StandingEvent.Step.TERM_BEGUN);
     now.startMonitoring(); // before logging, which may block on a hung disk
     if (stepDownSignal.isSet()) { // standDown may have missed this term
-      now.endWhenReleased(TermEnd.CLOSED);
+      term.standDown();
     }
     if (now.isOver()) { // it was told to end before the standing knew of it
       state.standingCell.report(StandingEvent.Step.TERM_ENDING);
     }
-    LOG.info("{} leads", candidacy.name());
+    LOG.info("{} leads", state.candidates.name());
     warning.reset();
     standsBy = false;
     long begun = System.nanoTime();
     try {
       state.terms().begin();
-      state.changed();
+      state.storage.changed();
       crashDetection.ifPresent(detection -> detection.publish(now.registrar()));
       TermEnd why = now.serve(listener, state.lateRuns);
       state.terms().end(why.reason());
       state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
       backoff.led(System.nanoTime() - begun);
       if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
-        follow(now.move().orElseThrow(), now.registrar().registry().records());
+        openings.follow(now.move().orElseThrow());
+        justMoved = Optional.of(now.registrar().registry().records());
       }
-      term = Optional.empty();
+      term.set(Optional.empty());
       return why;
     } finally {
       now.move().ifPresent(PendingMove::release);
     }
   }
 
-  private void follow(PendingMove move, Records records) {
-    openings.follow(move);
-    justMoved = Optional.of(records);
-  }
-
   private void standBy() {
     if (!standsBy) {
       standsBy = true;
-      LOG.info("{} stands by{}", candidacy.name(), state.neverLeads() ? ", and never leads" : "");
+      LOG.info(
+          "{} stands by{}", state.candidates.name(), state.neverLeads() ? ", and never leads" : "");
       state.terms().standBy();
       state.calls.run(Place.LEADER_LISTENER, listener::standBy);
     }

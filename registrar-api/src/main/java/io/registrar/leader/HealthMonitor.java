@@ -1,25 +1,36 @@
 package io.registrar.leader;
 
+import io.registrar.RegistrarOptions;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCall;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.Place;
 import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.spi.DurationText;
 import io.registrar.watch.Watch;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Detects problems that the affected thread cannot report itself, such as a blocked call. */
+/**
+ * Says whether a master is in order. To what its threads report, it adds the problems that the
+ * affected thread cannot report itself, such as a blocked call.
+ */
 final class HealthMonitor implements AutoCloseable {
   /** Less than a second, so that a change of the files shows within one. */
   private static final long FILES_EVERY_MILLIS = 800;
@@ -29,25 +40,91 @@ final class HealthMonitor implements AutoCloseable {
   private final CallWatcher watcher;
   private final LateRuns lateRuns;
   private final Duration storeTimeout;
+  private final StandingCell standing;
+  private final CurrentStorage storage;
+  private final OtherApplication otherApplication;
   final FileChecks files;
+  final List<Supplier<Optional<String>>> addedWarnings = new CopyOnWriteArrayList<>();
 
   /** The embedder's reasons to be out of order that have not been closed yet. */
   private final Collection<StandingEvent> declared = new ConcurrentLinkedQueue<>();
 
-  HealthMonitor(CallWatcher watcher, LateRuns lateRuns, Duration storeTimeout, FileChecks files) {
-    this.files = files;
+  HealthMonitor(
+      StandingCell standing, CurrentStorage storage, ForeignCalls calls, LateRuns lateRuns) {
+    RegistrarOptions options = storage.placement().options();
+    this.standing = standing;
+    this.storage = storage;
+    this.otherApplication = new OtherApplication(options.master(), storage.copy);
+    this.files =
+        new FileChecks(
+            storage.workDirectory, () -> storage.open().map(OpenStorage::storage), calls);
     this.lateRuns = lateRuns;
-    this.watcher = watcher;
-    this.storeTimeout = storeTimeout;
+    this.watcher = calls.watcher;
+    this.storeTimeout = options.storeTimeout();
+    addedWarnings.add(lateRuns::trouble);
+    standing.completeWith(reported -> complete(withCopy(reported)));
   }
 
-  void start(ElectorState state) {
-    timer.scheduleWithFixedDelay(state.otherApplication::logIfNew, 1, 1, TimeUnit.SECONDS);
+  void start() {
+    timer.scheduleWithFixedDelay(otherApplication::logIfNew, 1, 1, TimeUnit.SECONDS);
     timer.scheduleWithFixedDelay(
         OutOfMemory.retrying(files::begin),
         FILES_EVERY_MILLIS,
         FILES_EVERY_MILLIS,
         TimeUnit.MILLISECONDS);
+  }
+
+  Standing standing() {
+    return standing.get();
+  }
+
+  void report(StandingEvent event) {
+    standing.report(event);
+  }
+
+  /** Adds the copy's version and age on demand, because they change too often to be reported. */
+  private Standing withCopy(Standing reported) {
+    return reported.phase() == Standing.Phase.LEADING
+        ? reported
+        : storage
+            .copy
+            .inspect(storage.placement().options().master())
+            .map(reported::after)
+            .orElse(reported);
+  }
+
+  List<String> warnings() {
+    return Stream.of(
+            otherApplication.warning().stream(),
+            watcher.warnings().stream(),
+            addedWarnings.stream().flatMap(source -> source.get().stream()))
+        .flatMap(warnings -> warnings)
+        .toList();
+  }
+
+  LeaderHealth health() {
+    Standing now = askedStanding();
+    LeaderHealth.State shown =
+        switch (now.phase()) {
+          case LEADING -> LeaderHealth.State.LEADING;
+          case ENDED -> LeaderHealth.State.ENDED;
+          case STANDING_BY, TAKING_OVER, STEPPING_DOWN -> LeaderHealth.State.STANDING_BY;
+        };
+    return new LeaderHealth(shown, now.trouble().map(Trouble::words).orElse(""));
+  }
+
+  /** Why listeners get no changes; empty if they do. */
+  String whyStale() {
+    return askedStanding().againstFollowing().map(Trouble::words).orElse("");
+  }
+
+  /** Also refreshes the copy, because a storage without a feed is read only on demand. */
+  private Standing askedStanding() {
+    Standing now = standing();
+    if (now.againstServing().isEmpty()) {
+      storage.copy.refresh(Duration.ZERO);
+    }
+    return now;
   }
 
   /** Takes the master out of order for a reason of the embedder's, until the result is closed. */
@@ -63,7 +140,7 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   /** Adds blocked calls, declared troubles and changed files to the standing. Does not block. */
-  Standing complete(Standing reported) {
+  private Standing complete(Standing reported) {
     Standing now =
         watcher
             .outOfOrder()

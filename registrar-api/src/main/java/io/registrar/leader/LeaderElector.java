@@ -17,9 +17,6 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
-import io.registrar.watch.internal.LatestRegistry;
-import io.registrar.watch.internal.Receiver;
-import io.registrar.watch.internal.WatchPosition;
 import io.registrar.watch.internal.WatchedRecords;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,10 +55,12 @@ import java.util.function.Supplier;
 public class LeaderElector implements AutoCloseable {
   private final ElectorState state;
   private final ElectorLoop loop;
+  private final Reads reads;
   private final SharedFuture<LeaderEnd> ended;
 
-  private LeaderElector(ElectorState state, ElectorLoop loop) {
-    this.state = state;
+  private LeaderElector(ElectorLoop loop) {
+    this.state = loop.state;
+    this.reads = new Reads(loop);
     this.loop = loop;
     this.ended = new SharedFuture<>(loop.ended());
   }
@@ -113,17 +112,16 @@ public class LeaderElector implements AutoCloseable {
 
   static LeaderElector begin(
       StorageSource source, ElectorSettings settings, LeaderListener listener) {
-    ElectorState state = new ElectorState(source, settings);
-    ElectorLoop loop = new ElectorLoop(source, settings, listener, state);
+    ElectorLoop loop = new ElectorLoop(source, settings, listener);
     loop.begin();
-    return new Viewable(state, loop);
+    return new Viewable(loop);
   }
 
   /** Gives our own modules the {@link ElectorView} without adding a public method for it. */
   private static final class Viewable extends LeaderElector
       implements ElectorView.Source, StarterHooks {
-    Viewable(ElectorState state, ElectorLoop loop) {
-      super(state, loop);
+    Viewable(ElectorLoop loop) {
+      super(loop);
     }
 
     @Override
@@ -133,7 +131,7 @@ public class LeaderElector implements AutoCloseable {
 
     @Override
     public void markEnding() {
-      super.loop.markEnding();
+      super.loop.term.markEnding();
     }
 
     @Override
@@ -143,7 +141,7 @@ public class LeaderElector implements AutoCloseable {
 
     @Override
     public boolean isCalledByListener() {
-      return super.loop.isCalledByListener();
+      return super.loop.term.isCalledByListener();
     }
   }
 
@@ -155,7 +153,7 @@ public class LeaderElector implements AutoCloseable {
    *     never leads, or cannot read a record that has not been repaired; the message says why
    */
   public Registrar awaitLead(Duration timeout) throws UnavailableException, InterruptedException {
-    return AwaitedLead.within(timeout, loop, state);
+    return AwaitedLead.within(timeout, loop);
   }
 
   /**
@@ -180,7 +178,7 @@ public class LeaderElector implements AutoCloseable {
 
   /** Whether this master leads, and whether it is in order, or why not. Does not block. */
   public LeaderHealth health() {
-    return state.health();
+    return state.monitor.health();
   }
 
   /**
@@ -192,7 +190,7 @@ public class LeaderElector implements AutoCloseable {
    * @since 1.2.0
    */
   public List<String> warnings() {
-    return state.warnings();
+    return state.monitor.warnings();
   }
 
   /**
@@ -203,7 +201,7 @@ public class LeaderElector implements AutoCloseable {
    * @since 1.3.0
    */
   public void warnOf(Supplier<Optional<String>> source) {
-    state.addedWarnings.add(Objects.requireNonNull(source, "source"));
+    state.monitor.addedWarnings.add(Objects.requireNonNull(source, "source"));
   }
 
   /**
@@ -238,7 +236,9 @@ public class LeaderElector implements AutoCloseable {
    * @throws UnavailableException if the leader cannot be determined now
    */
   public Optional<Candidate> leader() throws UnavailableException {
-    return loop.registrar().isPresent() ? Optional.of(state.self()) : state.leader();
+    return loop.registrar().isPresent()
+        ? Optional.of(state.candidates.self())
+        : state.candidates.leader();
   }
 
   /**
@@ -252,7 +252,7 @@ public class LeaderElector implements AutoCloseable {
    * @throws UnavailableException if they cannot be had in that time
    */
   public Registry current(Duration timeout) throws UnavailableException, InterruptedException {
-    return CurrentRead.within(timeout, loop, state);
+    return reads.current(timeout);
   }
 
   /**
@@ -262,17 +262,12 @@ public class LeaderElector implements AutoCloseable {
    * @throws UnavailableException if the read fails and there is no earlier copy
    */
   public RegistryCopy copy() throws UnavailableException {
-    Optional<RegistryCopy> own = registrar().flatMap(leads -> lastCopy());
-    return own.isPresent() ? own.get() : copyOf(state.copy().get());
+    return reads.copy();
   }
 
   /** The last copy, however old; nothing is read, and nothing blocks. */
   public Optional<RegistryCopy> lastCopy() {
-    return state.copy().last().map(this::copyOf);
-  }
-
-  private RegistryCopy copyOf(LatestRegistry.State last) {
-    return new RegistryCopy(last.registry(), registrar().isPresent() ? Duration.ZERO : last.age());
+    return reads.lastCopy();
   }
 
   /**
@@ -284,9 +279,7 @@ public class LeaderElector implements AutoCloseable {
    * when they have changed, at most once per {@link ElectorBuilder#copyAge(Duration)}.
    */
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return state
-        .copy()
-        .watch(state::whyStale, WatchedRecords.of(type), Receiver.of(listener), state.calls);
+    return reads.watch(WatchedRecords.of(type), listener);
   }
 
   /**
@@ -305,23 +298,12 @@ public class LeaderElector implements AutoCloseable {
    */
   public <V> Watch watchAfter(
       RecordType<V> type, String position, Consumer<Watch.Event<V>> listener) {
-    var receiver =
-        new ResumingReceiver<>(
-            this, WatchPosition.parse(Objects.requireNonNull(position, "position")), listener);
-    return state
-        .copy()
-        .watch(
-            () -> receiver.trouble(state.whyStale()),
-            WatchedRecords.of(type),
-            receiver,
-            state.calls);
+    return reads.resume(this, type, position, listener);
   }
 
   /** As {@link #watch}, for the records of every kind, with their values as they are stored. */
   public Watch watchAll(Consumer<Watch.Update<byte[]>> listener) {
-    return state
-        .copy()
-        .watch(state::whyStale, WatchedRecords.ALL, Receiver.of(listener), state.calls);
+    return reads.watch(WatchedRecords.ALL, listener);
   }
 
   /**
@@ -329,12 +311,12 @@ public class LeaderElector implements AutoCloseable {
    * again for each use, because the elector may reopen the storage. Does not block.
    */
   public Optional<MembershipAdmin> membership() {
-    return state.storage().flatMap(OpenStorage::members);
+    return state.storage.members();
   }
 
   /** The {@linkplain Storage#gauges storage's gauges}; none while it is not open. */
   public Map<String, Long> storageGauges() {
-    return state.storage().map(open -> open.storage().gauges()).orElse(Map.of());
+    return state.storage.open().map(open -> open.storage().gauges()).orElse(Map.of());
   }
 
   /**
@@ -352,7 +334,7 @@ public class LeaderElector implements AutoCloseable {
    */
   @Deprecated
   public void resign() {
-    loop.handOver(TermEnd.RESIGNED);
+    loop.term.handOver(TermEnd.RESIGNED);
   }
 
   /**
@@ -361,7 +343,7 @@ public class LeaderElector implements AutoCloseable {
    * over. Does not block.
    */
   public void handOver() {
-    loop.handOver(TermEnd.HANDED_OVER);
+    loop.term.handOver(TermEnd.HANDED_OVER);
   }
 
   /**

@@ -90,8 +90,8 @@ final class PendingMove {
   }
 
   /** Makes the target the elector's storage, and returns the source that reopens it. */
-  StorageSource switchOver(ElectorState state) {
-    unused.complete(state.use(source, target).orElse(target));
+  StorageSource switchOver(CurrentStorage storage) {
+    unused.complete(storage.use(source, target).orElse(target));
     return source;
   }
 

@@ -2,7 +2,9 @@ package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.StorageLocation;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.Place;
+import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
@@ -17,7 +19,10 @@ import org.slf4j.LoggerFactory;
 final class StorageOpenings {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
 
-  private final ElectorState state;
+  private final CurrentStorage storage;
+  private final StandingCell standing;
+  private final ForeignCalls calls;
+  private final boolean neverLeads;
   private final StepDownSignal stepDownSignal;
 
   /** Opens the storage. After a move, that is the target. */
@@ -29,44 +34,53 @@ final class StorageOpenings {
   /** What the last discarded storage has left for its next opening; empty before that. */
   private Map<String, Long> remembered = Map.of();
 
-  StorageOpenings(StorageSource source, ElectorState state, StepDownSignal stepDownSignal) {
+  StorageOpenings(
+      StorageSource source,
+      CurrentStorage storage,
+      StandingCell standing,
+      ForeignCalls calls,
+      StepDownSignal stepDownSignal,
+      ElectorSettings settings) {
     this.source = source;
-    this.state = state;
+    this.storage = storage;
+    this.standing = standing;
+    this.calls = calls;
+    this.neverLeads = settings.neverLeads();
     this.stepDownSignal = stepDownSignal;
   }
 
   /** The open storage, which is opened if need be. */
   OpenStorage open() throws StorageException, UnfitRegistryException, InterruptedException {
-    Optional<OpenStorage> open = state.storage();
+    Optional<OpenStorage> open = storage.open();
     if (open.isPresent()) {
       return open.get();
     }
-    RegistrarOptions now = state.placement().options();
+    RegistrarOptions now = storage.placement().options();
     OpenStorage opened;
-    try (var call = state.calls.enter(Place.STORAGE, now.fetchTimeout())) {
+    try (var call = calls.enter(Place.STORAGE, now.fetchTimeout())) {
       if (isFirst()) { // there is no copy yet, so this only adds to the reason
         StorageLocation.of(source)
             .flatMap(StorageLocation::doubt)
-            .ifPresent(doubt -> state.standingCell.report(new StandingEvent.CopyRefused(doubt)));
+            .ifPresent(doubt -> standing.report(new StandingEvent.CopyRefused(doubt)));
       }
       opened =
           stepDownSignal.interruptibly(
-              () -> OpenStorage.open(source, now, state.workDirectory, remembered));
+              () -> OpenStorage.open(source, now, storage.workDirectory, remembered));
     } catch (StorageException | UnfitRegistryException e) {
       if (isFirst()) { // the volume may still arrive before anything is written
-        state.workDirectory.forget();
+        storage.workDirectory.forget();
       }
       throw e;
     }
-    if (state.neverLeads() && opened.election().isEmpty()) {
+    if (neverLeads && opened.election().isEmpty()) {
       opened.close();
       throw new IllegalArgumentException(
           "it has no election, so no other master could lead it; leave out neverLead(), registrar.never-lead or --never_lead");
     }
-    if (state.standing().has(Trouble.Kind.LAST_ATTEMPT_FAILED)) {
+    if (standing.get().has(Trouble.Kind.LAST_ATTEMPT_FAILED)) {
       LOG.info("the storage is open");
     }
-    state.use(source, opened).ifPresent(OpenStorage::close);
+    storage.use(source, opened).ifPresent(OpenStorage::close);
     if (opened.election().isEmpty()
         && opened.storage().capabilities().contains(Capability.SHARED)) {
       LOG.warn(
@@ -78,8 +92,8 @@ final class StorageOpenings {
 
   /** Closes the storage, so that the next {@link #open} opens it again. */
   void discard() {
-    Optional<OpenStorage> last = state.storage();
-    state.closeStorage();
+    Optional<OpenStorage> last = storage.open();
+    storage.discard();
     remembered = last.map(OpenStorage::forReopening).orElse(remembered);
     reopens = true;
   }
@@ -89,6 +103,6 @@ final class StorageOpenings {
   }
 
   void follow(PendingMove move) {
-    source = move.switchOver(state);
+    source = move.switchOver(storage);
   }
 }

@@ -10,6 +10,7 @@ import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.UnwritableWitnessException;
+import io.registrar.leader.internal.PendingRepair;
 import io.registrar.record.Records;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,6 @@ import org.slf4j.LoggerFactory;
 
 /** Turns a won election into a registrar. */
 final class Takeover {
-
   private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
 
   private Takeover() {}
@@ -30,26 +30,24 @@ final class Takeover {
    * @param moved the records, if this master has just moved them here
    */
   static Registrar run(
-      ElectorState state,
+      CurrentStorage storage,
+      PendingRepair repair,
       OpenStorage open,
       Optional<Records> moved,
       Consumer<StandingEvent> reports)
       throws UnfitRegistryException {
     TopPackage top = TopPackage.access();
-    Setup setup =
-        state.copy().setup(state.placement().options(), state.observers, state.calls.forNewTerm());
-    state
-        .repair()
-        .perform(
-            () -> {
-              try {
-                return top.recover(open.storage(), setup.forRepair(), KnownRecords.NONE);
-              } catch (UnfitRegistryException e) {
-                throw top.notRecovered(e);
-              }
-            });
+    Setup setup = storage.forNewTerm();
+    repair.perform(
+        () -> {
+          try {
+            return top.recover(open.storage(), setup.forRepair(), KnownRecords.NONE);
+          } catch (UnfitRegistryException e) {
+            throw top.notRecovered(e);
+          }
+        });
     long begun = System.nanoTime();
-    try (FeedFollower warm = state.copy().takeOver().orElse(null)) {
+    try (FeedFollower warm = storage.copy.takeOver().orElse(null)) {
       reports.accept(StandingEvent.Step.TAKEOVER_BEGUN);
       if (warm == null && moved.isEmpty() && open.election().isPresent()) {
         LOG.info("the takeover reads all records: this storage cannot be followed");
@@ -62,20 +60,21 @@ final class Takeover {
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
       return registrar;
     } catch (UnfitRegistryException e) {
-      state.copy().refused(e);
+      storage.copy.refused(e);
       throw e;
     }
   }
 
   /** Decides how an attempt ends when the registry is unfit or the witness cannot be written. */
-  static TermEnd refused(UnfitRegistryException why, ElectorState state, ElectorSettings options) {
+  static TermEnd refused(UnfitRegistryException why, Standing now, CurrentStorage storage) {
     RecoveryException e = TopPackage.access().notRecovered(why);
-    Standing now = state.standing();
-    if (options.awaitsRepair() && now.unreadable().isPresent() && why.unreadable().isPresent()) {
+    if (now.rules().awaitsRepair()
+        && now.unreadable().isPresent()
+        && why.unreadable().isPresent()) {
       return TermEnd.awaitingRepair(e);
     }
     if (why.getCause() instanceof UnwritableWitnessException
-        && state.election().isPresent()
+        && storage.election().isPresent()
         && now.witnessWorked()) {
       return new TermEnd(
           LeaderEnd.Reason.CANNOT_LEAD,

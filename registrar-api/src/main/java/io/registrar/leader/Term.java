@@ -11,6 +11,7 @@ import io.registrar.spi.DurationText;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
+import io.registrar.watch.Watch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -55,6 +56,10 @@ final class Term {
   /** Waits uninterruptibly, and returns whether the term has ended. */
   boolean awaitEnd(Duration timeout) {
     return Uninterruptibly.await(Deadline.after(timeout), ended::await);
+  }
+
+  Optional<Watch> hold() {
+    return ending.hold();
   }
 
   /** Whether the lease holds by the clock; true without an election. Does not block. */

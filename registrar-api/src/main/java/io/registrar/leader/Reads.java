@@ -3,22 +3,29 @@ package io.registrar.leader;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.internal.Causes;
+import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
+import io.registrar.watch.Watch;
+import io.registrar.watch.internal.LatestRegistry;
+import io.registrar.watch.internal.Receiver;
+import io.registrar.watch.internal.WatchPosition;
+import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** One call of {@link LeaderElector#current}. It goes on through failovers until its time is up. */
-final class CurrentRead {
+/** The ways to read the records, as {@link LeaderElector} describes them. */
+record Reads(ElectorLoop loop) {
   private static final Duration PAUSE = Duration.ofMillis(50);
 
-  private CurrentRead() {}
-
-  static Registry within(Duration timeout, ElectorLoop loop, ElectorState state)
-      throws UnavailableException, InterruptedException {
+  /** Goes on through failovers until its time is up. */
+  Registry current(Duration timeout) throws UnavailableException, InterruptedException {
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("a read's timeout must be positive; got " + timeout);
     }
@@ -28,7 +35,7 @@ final class CurrentRead {
       try {
         Optional<Registrar> leads = loop.registrar();
         if (leads.isEmpty()) {
-          return state.copy().current(deadline);
+          return loop.state.copy().current(deadline);
         }
         leads.get().confirmLeadership(Duration.ofNanos(deadline.leftNanos()));
         return leads.get().registry();
@@ -39,7 +46,7 @@ final class CurrentRead {
         LeaderEnd end = loop.ended().getNow(null);
         // Standing down is a failover like any other, for a read that is under way.
         boolean goesOn = end == null || (!hadEnded && end.reason() == LeaderEnd.Reason.CLOSED);
-        if (!goesOn || state.closing().isDone()) {
+        if (!goesOn || loop.state.closing().isDone()) {
           throw unavailable(
               ", and this master has ended" + (end == null ? "" : " (" + end.explanation() + ")"),
               e);
@@ -50,6 +57,37 @@ final class CurrentRead {
         Thread.sleep(PAUSE.toMillis());
       }
     }
+  }
+
+  RegistryCopy copy() throws UnavailableException {
+    Optional<RegistryCopy> own = loop.registrar().flatMap(leads -> lastCopy());
+    return own.isPresent() ? own.get() : copyOf(loop.state.copy().get());
+  }
+
+  Optional<RegistryCopy> lastCopy() {
+    return loop.state.copy().last().map(this::copyOf);
+  }
+
+  private RegistryCopy copyOf(LatestRegistry.State last) {
+    return new RegistryCopy(
+        last.registry(), loop.registrar().isPresent() ? Duration.ZERO : last.age());
+  }
+
+  <V> Watch watch(WatchedRecords<V> records, Consumer<Watch.Update<V>> listener) {
+    ElectorState state = loop.state;
+    return state.copy().watch(state.monitor::whyStale, records, Receiver.of(listener), state.calls);
+  }
+
+  <V> Watch resume(
+      LeaderElector elector,
+      RecordType<V> type,
+      String position,
+      Consumer<Watch.Event<V>> listener) {
+    ElectorState state = loop.state;
+    var seen = WatchPosition.parse(Objects.requireNonNull(position, "position"));
+    var receiver = new ResumingReceiver<>(elector, seen, listener);
+    Supplier<String> trouble = () -> receiver.trouble(state.monitor.whyStale());
+    return state.copy().watch(trouble, WatchedRecords.of(type), receiver, state.calls);
   }
 
   private static UnavailableException unavailable(String how, Exception last) {
