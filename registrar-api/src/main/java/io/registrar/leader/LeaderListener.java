@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.Registrar;
 import io.registrar.leader.internal.ListenerList;
+import io.registrar.leader.internal.term.PeriodicListener;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,8 @@
 package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
+import io.registrar.leader.internal.state.ElectorSettings;
+import io.registrar.leader.internal.term.LateRuns;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

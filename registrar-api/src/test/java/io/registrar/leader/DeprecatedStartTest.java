@@ -8,6 +8,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.state.ElectorSettings;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;

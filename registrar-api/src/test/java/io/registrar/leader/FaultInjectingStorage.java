@@ -15,13 +15,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Opens a storage in which a test can make the next call of a given method fail. */
-final class FaultInjectingStorage implements StorageSource {
+public final class FaultInjectingStorage implements StorageSource {
   final AtomicInteger opened = new AtomicInteger();
-  final Queue<String> calls = new ConcurrentLinkedQueue<>();
+  public final Queue<String> calls = new ConcurrentLinkedQueue<>();
   private final StorageSource inner;
   private final AtomicReference<@Nullable Fault> next = new AtomicReference<>();
 
-  FaultInjectingStorage(StorageSource inner) {
+  public FaultInjectingStorage(StorageSource inner) {
     this.inner = inner;
   }
 

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A storage whose lease can report expiry when polled, without waking threads that wait on it. */
-final class LapsingLeases implements StorageSource {
-  final AtomicInteger campaigns = new AtomicInteger();
+public final class LapsingLeases implements StorageSource {
+  public final AtomicInteger campaigns = new AtomicInteger();
   volatile boolean lapsed;
   private final SharedMemory memory;
 
-  LapsingLeases(SharedMemory memory) {
+  public LapsingLeases(SharedMemory memory) {
     this.memory = memory;
   }
 

@@ -9,10 +9,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** A master that remembers what its elector has told it. */
-class RecordingMaster implements LeaderListener {
+public class RecordingMaster implements LeaderListener {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  final List<String> told = new CopyOnWriteArrayList<>();
+  public final List<String> told = new CopyOnWriteArrayList<>();
   final List<LeaderEnd> ends = new CopyOnWriteArrayList<>();
   private volatile @Nullable Registrar registrar;
 
@@ -35,7 +35,7 @@ class RecordingMaster implements LeaderListener {
   }
 
   /** Waits until this master leads, and returns its registrar. */
-  Registrar awaitLead() {
+  public Registrar awaitLead() {
     return await().atMost(PATIENCE).until(() -> registrar, leads -> leads != null);
   }
 

@@ -171,8 +171,7 @@ class StayingUpTest {
       try (LeaderElector standby =
           LeaderElector.on("memory", work.resolve("2"), memory::open).start()) {
         await().atMost(LONG).until(() -> standby.health().isInOrder());
-        assertThat(((ElectorState) ElectorView.of(standby)).standingCell.get().troubles())
-            .isEmpty();
+        assertThat(ElectorView.of(standby).standing().troubles()).isEmpty();
       }
     }
   }

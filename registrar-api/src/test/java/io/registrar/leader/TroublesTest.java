@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.CapturedLog;
 import io.registrar.ClaimingStorage;
 import io.registrar.Registrar;
+import io.registrar.leader.internal.candidacy.Candidacy;
+import io.registrar.leader.internal.loop.ElectorLoop;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.UpdateWeights;
 import io.registrar.record.Weight;

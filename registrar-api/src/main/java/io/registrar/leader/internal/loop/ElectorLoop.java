@@ -1,0 +1,422 @@
+package io.registrar.leader.internal.loop;
+
+import io.registrar.Progress;
+import io.registrar.Registrar;
+import io.registrar.RegistrarException;
+import io.registrar.RegistrarOptions;
+import io.registrar.RegistryMove;
+import io.registrar.internal.Daemons;
+import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.Succession;
+import io.registrar.internal.calls.CallWatcher;
+import io.registrar.internal.calls.Place;
+import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.internal.standing.StandingEvent;
+import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.leader.AfterLostLead;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.LeaderEnd;
+import io.registrar.leader.LeaderListener;
+import io.registrar.leader.StorageSource;
+import io.registrar.leader.internal.candidacy.Candidacy;
+import io.registrar.leader.internal.candidacy.StepDownSignal;
+import io.registrar.leader.internal.crash.CrashAddress;
+import io.registrar.leader.internal.crash.CrashDetection;
+import io.registrar.leader.internal.state.ElectorSettings;
+import io.registrar.leader.internal.storage.OpenStorage;
+import io.registrar.leader.internal.term.CurrentTerm;
+import io.registrar.leader.internal.term.ElectionLease;
+import io.registrar.leader.internal.term.PauseDetector;
+import io.registrar.leader.internal.term.PendingMove;
+import io.registrar.leader.internal.term.Shutdown;
+import io.registrar.leader.internal.term.Term;
+import io.registrar.leader.internal.term.TermEnd;
+import io.registrar.record.Records;
+import io.registrar.spi.Election;
+import io.registrar.spi.Leadership;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import io.registrar.watch.Watch;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread of a {@link LeaderElector}: it opens the storage, campaigns, recovers and leads, and
+ * repeats until it is closed or a failure cannot be retried.
+ */
+public final class ElectorLoop {
+  private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
+  private static final Set<TermEnd.Remedy> STILL_READABLE =
+      Set.of(TermEnd.Remedy.NONE, TermEnd.Remedy.TRY_AGAIN);
+  private static final long DIRECTORY_POLL_MILLIS = 200;
+
+  public final ElectorState state;
+  public final CurrentTerm term = new CurrentTerm();
+  private final ElectorSettings options;
+  private final LeaderListener listener;
+  private final StepDownSignal stepDownSignal = new StepDownSignal();
+  private final Candidacy candidacy;
+  private final Shutdown shutdown;
+  private final Optional<CrashDetection> crashDetection;
+  private final Thread thread = Daemons.unstarted("leader-elector", this::run);
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final CompletableFuture<LeaderEnd> ended = new CompletableFuture<>();
+  private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
+  private final PauseDetector pauseDetector = new PauseDetector(System.nanoTime());
+
+  /** True once {@link #close} is called. An elector that only stands down still answers reads. */
+  private volatile boolean closing;
+
+  private volatile Runnable stopTimer = () -> {};
+
+  // Confined to the elector's thread.
+  private final Backoff backoff = new Backoff();
+  private final StorageOpenings openings;
+
+  /**
+   * The records that this master has just moved, for its takeover of the target. Emptied by that
+   * takeover, or by a first round that does not win.
+   */
+  private Optional<Records> justMoved = Optional.empty();
+
+  /** Whether standing by has been announced since the last term began, or since the start. */
+  private boolean standsBy;
+
+  private boolean warmedUp;
+
+  public ElectorLoop(StorageSource source, ElectorSettings options, LeaderListener listener) {
+    this.state = new ElectorState(source, options);
+    this.openings =
+        new StorageOpenings(
+            source, state.storage, state.standingCell, state.calls, stepDownSignal, options);
+    this.options = options;
+    this.listener = listener;
+    this.shutdown = new Shutdown(options.registrar(), this::closeState);
+    this.candidacy =
+        new Candidacy(
+            state.storage,
+            state.candidates,
+            state.monitor,
+            state.repair(),
+            stepDownSignal,
+            pauseDetector,
+            options);
+    this.crashDetection = options.crashDetection().map(this::detectCrashes);
+  }
+
+  private CrashDetection detectCrashes(CrashAddress address) {
+    return CrashDetection.start(
+        address,
+        state.candidates.self().id(),
+        () -> state.copy().last().map(it -> it.registry().records()),
+        state.storage::election);
+  }
+
+  public void begin() {
+    stopTimer = state.calls.watcher.every(CallWatcher.PERIOD, this::onTimer);
+    state.monitor.start();
+    thread.start();
+  }
+
+  private void onTimer() {
+    pauseDetector.woken(System.nanoTime());
+    term.endIfBeyondLimit();
+    state.lateRuns.overdue().ifPresent(any -> stepDownSignal.set());
+  }
+
+  /** Returns the registrar, or empty once the current term has been told to end. */
+  public Optional<Registrar> registrar() {
+    return state.standing().phase() == Standing.Phase.LEADING
+        ? term.running().map(Term::registrar)
+        : Optional.empty();
+  }
+
+  public boolean awaitsAddress() {
+    return !options.address().isDone();
+  }
+
+  public CompletableFuture<LeaderEnd> ended() {
+    return ended;
+  }
+
+  public RegistryMove.Moved move(StorageSource target, RegistryMove.Place place, Progress progress)
+      throws StorageException, RegistrarException, InterruptedException {
+    if (isCalledFromWithin()) {
+      throw new IllegalStateException("a move waits for the listener; call it on another thread");
+    }
+    Term now =
+        term.running().orElseThrow(() -> new UnavailableException("this master does not lead"));
+    TopPackage.access().behind(now.registrar()).requireMayMove();
+    @SuppressWarnings("deprecation") // deprecated for embedders, because the elector does it here
+    RegistrarOptions there = state.placement().options().movedTo(place.backend());
+    OpenStorage opened = OpenStorage.openTarget(target, there);
+    return new PendingMove(target, opened)
+        .run(now, state.candidates.self(), opened.moveHere(place, progress));
+  }
+
+  public Optional<Watch> holdLead() {
+    Optional<Term> now = term.running();
+    return stepDownSignal.isSet() || registrar().isEmpty()
+        ? Optional.empty()
+        : now.flatMap(Term::hold);
+  }
+
+  /** Leaves the election and waits for the current term to release its resources. */
+  public void standDown() {
+    term.requireMayAwaitEnd();
+    stepDownSignal.set();
+    term.standDown();
+    if (!isCalledFromWithin()) {
+      term.awaitHolds(shutdown);
+      shutdown.awaitStop(stopped, term::exists);
+    }
+  }
+
+  /** As {@link #standDown}, and closes the storage. */
+  public void close() {
+    term.requireMayAwaitEnd();
+    closing = true;
+    standDown();
+    if (isCalledFromWithin()) {
+      ended.thenRun(shutdown::closeHere);
+    } else {
+      shutdown.close();
+    }
+  }
+
+  private void closeState() {
+    try {
+      state.close();
+    } finally {
+      stopTimer.run();
+    }
+  }
+
+  /** Whether the loop waits for the calling thread, which therefore must not wait for it. */
+  private boolean isCalledFromWithin() {
+    return Thread.currentThread() == thread || term.isCalledByListener();
+  }
+
+  private void run() {
+    TermEnd end = TermEnd.CLOSED;
+    try {
+      end = loop();
+      if (!closing && STILL_READABLE.contains(end.remedy())) { // this master still answers reads
+        state.candidates.keepWarm();
+      }
+    } catch (InterruptedException e) {
+      LOG.debug("standing down", e);
+    } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
+      end = TermEnd.UNEXPLAINED; // the fallback if the next line runs out of memory
+      end = TermEnd.fault("in the elector", e);
+      LOG.error("unexpected failure in the elector", e);
+    } finally {
+      try {
+        end = state.lateRuns.overdue().orElse(end);
+        state.standingCell.report(new StandingEvent.ElectorEnded(end.explanation(), end.cause()));
+        crashDetection.ifPresent(CrashDetection::close); // safe now that no lease is held
+      } finally {
+        // This comes first: a callback may exit the process, and a shutdown hook awaits this.
+        stopped.countDown();
+        ended.complete(end.end(AfterLostLead.EXIT));
+      }
+    }
+  }
+
+  private TermEnd loop() throws InterruptedException {
+    state.storage.listensAt(stepDownSignal.await(options.address()));
+    while (true) {
+      TermEnd why = openings.isFirst() ? tryToLead().atFirstOpening() : tryToLead();
+      if (stepDownSignal.isSet()) {
+        return TermEnd.CLOSED;
+      }
+      boolean displaced =
+          !why.standsByAgain(AfterLostLead.EXIT) && state.monitor.files.findAnother();
+      if (displaced) {
+        awaitOwnDirectory(why);
+      }
+      if (!why.standsByAgain(displaced ? AfterLostLead.STANDBY : options.afterLostLead())) {
+        return why;
+      }
+      state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
+      state.lateRuns.trouble().ifPresent(late -> warning.warn("a task is late", late));
+      if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
+        standBy();
+        continue;
+      }
+      warning.warn("this master does not lead, and stands by", why.explanation());
+      if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
+        openings.discard();
+      }
+      // Follow the storage before pausing, so that listeners see the next leader's changes at once.
+      state.candidates.keepWarm();
+      standBy();
+      stepDownSignal.pause(backoff.nextMillis());
+      if (why.reason() == LeaderEnd.Reason.RESIGNED && state.storage.election().isPresent()) {
+        candidacy.yieldToOthers();
+      }
+    }
+  }
+
+  /**
+   * With another directory at its path, this master's memory may hold the only copy of the records.
+   * So it neither ends nor opens that path, until its own directory is back.
+   */
+  private void awaitOwnDirectory(TermEnd why) throws InterruptedException {
+    boolean remote = state.storage.open().filter(OpenStorage::isRemote).isPresent();
+    if (remote && why.standsByAgain(AfterLostLead.STANDBY) && !state.monitor.files.ofStorage()) {
+      return;
+    }
+    warning.warn("this master does not lead, and stays up for its records", why.explanation());
+    state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
+    state.candidates.keepWarm();
+    standBy();
+    while (state.monitor.files.foundAnother()) {
+      stepDownSignal.pause(DIRECTORY_POLL_MILLIS);
+    }
+  }
+
+  /** Makes one attempt to lead, and returns why it ended. */
+  private TermEnd tryToLead() throws InterruptedException {
+    OpenStorage storage;
+    try {
+      storage = openings.open();
+    } catch (UnfitRegistryException e) {
+      return Takeover.refused(e, state.standing(), state.storage);
+    } catch (StorageException | IllegalArgumentException e) {
+      return TermEnd.notOpened(e);
+    }
+    Optional<ElectionLease> lease = Optional.empty();
+    try {
+      lease = awaitLease(storage);
+      return takeOver(storage, lease);
+    } catch (UnfitRegistryException e) {
+      return Takeover.refused(e, state.standing(), state.storage);
+    } catch (StorageException e) {
+      return TermEnd.notElected(e);
+    } finally {
+      lease.ifPresent(ElectionLease::resign); // in case no term came to own the lease
+    }
+  }
+
+  /** Waits for the lease; empty if the storage has no election. */
+  private Optional<ElectionLease> awaitLease(OpenStorage storage)
+      throws StorageException, UnfitRegistryException, InterruptedException {
+    if (storage.election().isEmpty()) {
+      candidacy.awaitChance();
+      return Optional.empty();
+    }
+    Election election = storage.election().get();
+
+    if (election instanceof Succession succession) {
+      succession.refuseWhile(() -> state.neverLeads() || !state.monitor.health().isInOrder());
+      term.offerTo(succession);
+    }
+    state.candidates.announce();
+    Leadership won = offered(election, win(election));
+    ElectionLease lease =
+        new ElectionLease(
+            won,
+            within -> candidacy.campaignOnce(election, within).map(it -> offered(election, it)),
+            options.patience(),
+            pauseDetector);
+    lease.startMonitoring();
+    return Optional.of(lease);
+  }
+
+  private Leadership offered(Election election, Leadership won) {
+    crashDetection.ifPresent(detection -> detection.offer(election, won));
+    return new WatchedLeadership(won, state.calls);
+  }
+
+  private Leadership win(Election election)
+      throws StorageException, UnfitRegistryException, InterruptedException {
+    if (justMoved.isPresent()) {
+      Optional<Leadership> won = candidacy.campaignNow(election);
+      if (won.isPresent()) {
+        return won.get();
+      }
+      justMoved = Optional.empty();
+    }
+    state.candidates.keepWarm();
+    state.standingCell.report(StandingEvent.Step.CANDIDACY_BEGUN);
+    standBy();
+    warmUp();
+    return candidacy.campaign(election);
+  }
+
+  private TermEnd takeOver(OpenStorage storage, Optional<ElectionLease> lease)
+      throws UnfitRegistryException {
+    Optional<Records> moved = justMoved;
+    justMoved = Optional.empty();
+    try (StandingCell.Reporter reporter = state.standingCell.reporter()) {
+      Registrar registrar = Takeover.run(state.storage, state.repair(), storage, moved, reporter);
+      try {
+        return lead(new Term(registrar, reporter, lease, this::afterLostLead));
+      } catch (RuntimeException | Error e) {
+        registrar.close();
+        throw e;
+      }
+    }
+  }
+
+  private AfterLostLead afterLostLead() {
+    return state.monitor.files.foundAnother() ? AfterLostLead.STANDBY : options.afterLostLead();
+  }
+
+  private TermEnd lead(Term now) {
+    term.set(Optional.of(now));
+    state.standingCell.report(StandingEvent.Step.TERM_BEGUN);
+    now.startMonitoring(); // before logging, which may block on a hung disk
+    if (stepDownSignal.isSet()) { // standDown may have missed this term
+      term.standDown();
+    }
+    if (now.isOver()) { // it was told to end before the standing knew of it
+      state.standingCell.report(StandingEvent.Step.TERM_ENDING);
+    }
+    LOG.info("{} leads", state.candidates.name());
+    warning.reset();
+    standsBy = false;
+    long begun = System.nanoTime();
+    try {
+      state.terms().begin();
+      state.storage.changed();
+      crashDetection.ifPresent(detection -> detection.publish(now.registrar()));
+      TermEnd why = now.serve(listener, state.lateRuns);
+      state.terms().end(why.reason());
+      state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
+      backoff.led(System.nanoTime() - begun);
+      if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
+        openings.follow(now.move().orElseThrow());
+        justMoved = Optional.of(now.registrar().registry().records());
+      }
+      term.set(Optional.empty());
+      return why;
+    } finally {
+      now.move().ifPresent(PendingMove::release);
+    }
+  }
+
+  private void standBy() {
+    if (!standsBy) {
+      standsBy = true;
+      LOG.info(
+          "{} stands by{}", state.candidates.name(), state.neverLeads() ? ", and never leads" : "");
+      state.terms().standBy();
+      state.calls.run(Place.LEADER_LISTENER, listener::standBy);
+    }
+  }
+
+  private void warmUp() {
+    if (!warmedUp && !state.neverLeads()) {
+      warmedUp = true;
+      RegistrarWarmUp.begin(options.registrar(), listener, state.calls);
+    }
+  }
+}

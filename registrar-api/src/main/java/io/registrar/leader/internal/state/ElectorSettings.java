@@ -1,0 +1,38 @@
+package io.registrar.leader.internal.state;
+
+import io.registrar.RegistrarOptions;
+import io.registrar.leader.AfterLostLead;
+import io.registrar.leader.ElectorBuilder;
+import io.registrar.leader.internal.crash.CrashAddress;
+import io.registrar.leader.internal.term.LateRuns;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What {@link ElectorBuilder} has collected.
+ *
+ * @param address nothing is opened before it is known
+ * @param awaitsRepair whether an unreadable record makes the elector stand by, rather than end
+ * @param lateRunLimit {@link LateRuns#LIMIT}, except in tests
+ */
+public record ElectorSettings(
+    RegistrarOptions registrar,
+    AfterLostLead afterLostLead,
+    Duration copyAge,
+    Duration patience,
+    CompletableFuture<String> address,
+    boolean awaitsRepair,
+    boolean neverLeads,
+    Optional<CrashAddress> crashDetection,
+    Duration lateRunLimit) {
+  public static final Duration COPY_AGE = Duration.ofSeconds(5);
+  public static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(5);
+
+  public static Duration notNegative(Duration length, String name) {
+    if (length.isNegative()) {
+      throw new IllegalArgumentException("a " + name + " must be zero or more; got " + length);
+    }
+    return length;
+  }
+}

@@ -1,0 +1,193 @@
+package io.registrar.leader.internal.term;
+
+import io.registrar.Registrar;
+import io.registrar.RegistrarException;
+import io.registrar.Termination;
+import io.registrar.internal.Daemons;
+import io.registrar.internal.commit.LeadingRegistrar;
+import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.leader.AfterLostLead;
+import io.registrar.leader.LeaderListener;
+import io.registrar.spi.DurationText;
+import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
+import io.registrar.watch.Watch;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One term of leadership, and what ends it. {@link TermEnding} has the steps of the end. */
+public final class Term {
+  private static final Logger LOG = LoggerFactory.getLogger(Term.class);
+  private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
+
+  final TermEnding ending;
+  private final Registrar registrar;
+  private final Optional<ElectionLease> lease;
+  private final CountDownLatch ended = new CountDownLatch(1);
+  private final Supplier<AfterLostLead> choice;
+  private volatile Optional<PendingMove> move = Optional.empty();
+
+  public Term(
+      Registrar registrar,
+      StandingCell.Reporter reporter,
+      Optional<ElectionLease> lease,
+      Supplier<AfterLostLead> choice) {
+    this.registrar = registrar;
+    this.lease = lease;
+    this.choice = choice;
+    this.ending = new TermEnding(TopPackage.access().behind(registrar), reporter, lease);
+    ending.over.thenRun(ended::countDown);
+  }
+
+  public Registrar registrar() {
+    return registrar;
+  }
+
+  /** Whether the term has ended, even if its resources are not yet released. */
+  public boolean isOver() {
+    return ending.over.isDone();
+  }
+
+  /** Waits uninterruptibly, and returns whether the term has ended. */
+  boolean awaitEnd(Duration timeout) {
+    return Uninterruptibly.await(Deadline.after(timeout), ended::await);
+  }
+
+  public Optional<Watch> hold() {
+    return ending.hold();
+  }
+
+  /** Whether the lease holds by the clock; true without an election. Does not block. */
+  boolean holdsLease() {
+    return lease.map(ElectionLease::holds).orElse(true);
+  }
+
+  /** Whether the storage has an election to choose a successor. */
+  boolean canBeHandedOver() {
+    return lease.isPresent();
+  }
+
+  /** Whether the caller is a listener's thread, which the term waits for. */
+  boolean isCalledByMaster() {
+    return ListenerThread.currentTerm().equals(Optional.of(this));
+  }
+
+  /** Ends the term; the first reason wins. Does not block. */
+  void end(TermEnd why) {
+    ending.begin(lease.isPresent() ? why : why.withoutElection());
+  }
+
+  /** Ends the term once the work that holds the lead has ended. Does not block. */
+  void endWhenReleased(TermEnd why) {
+    ending.awaitHolds().thenRun(() -> end(why));
+  }
+
+  /** Ends the term if a call exceeds the operation limit. The registrar handles its own writer. */
+  void endIfBeyondLimit() {
+    LeadingRegistrar inner = TopPackage.access().behind(registrar);
+    Optional<Duration> limit = inner.options().operationLimit();
+    if (limit.isPresent() && !isOver()) {
+      String beyond =
+          " within the operation limit of "
+              + DurationText.format(limit.get())
+              + "; the log shows where it is stuck";
+      inner
+          .calls()
+          .watcher
+          .beyondLimit()
+          .ifPresent(call -> end(TermEnd.blocked(call.describe() + beyond)));
+    }
+  }
+
+  /** Runs a task and ends the term, unless it has ended already. */
+  void endAfter(Runnable first, TermEnd why) {
+    if (!isOver()) {
+      first.run();
+      end(why);
+    }
+  }
+
+  /** Registers a move, of which only one may run at a time. */
+  synchronized void begin(PendingMove next) throws UnavailableException {
+    if (move.isPresent() && move.get().succeeded().getNow(true)) {
+      throw new UnavailableException("another move is in progress");
+    }
+    move = Optional.of(next);
+  }
+
+  /** The latest move begun in this term. */
+  public Optional<PendingMove> move() {
+    return move;
+  }
+
+  private void registrarEnded(Termination termination) {
+    try {
+      TermEnd why = TermEnd.of(termination);
+      Optional<PendingMove> pending = move;
+      if (pending.isPresent() && why.end(choice.get()).hasMoved()) {
+        pending.get().succeeded().thenAccept(active -> end(active ? why.followingMove() : why));
+      } else {
+        end(why);
+      }
+    } catch (Error e) {
+      end(TermEnd.UNEXPLAINED);
+      throw e;
+    }
+  }
+
+  /** From now on, the term ends with its registrar or its lease. Does not block. */
+  public void startMonitoring() {
+    registrar.terminated().thenAccept(this::registrarEnded);
+    lease.ifPresent(
+        held -> {
+          held.onRegained(this::confirm);
+          held.lost().thenRun(ending::stopServing);
+          held.explained().thenAccept(this::end);
+        });
+  }
+
+  /** Leads until the term has ended and its resources are released. */
+  public TermEnd serve(LeaderListener listener, LateRuns lateRuns) {
+    if (lease.isPresent() && !isOver()) {
+      Daemons.start("leader-check", this::confirmWhileIdle);
+    }
+    return ending.finish(new TermListeners(listener, this, choice, lateRuns));
+  }
+
+  /**
+   * Periodically confirms an idle leader with the storage. A lease survives a rollback, so the
+   * leader would otherwise keep serving lost records.
+   */
+  private void confirmWhileIdle() {
+
+    long version = registrar.registry().version();
+    try {
+      while (!awaitEnd(IDLE_CHECK)) {
+        if (registrar.registry().version() == version) {
+          confirm();
+        }
+        version = registrar.registry().version();
+      }
+    } catch (RuntimeException | Error e) {
+      end(TermEnd.fault("as an idle leader was confirmed", e));
+    }
+  }
+
+  /** Detects fencing after a lapse of the lease, without waiting for the next write. */
+  private void confirm() {
+    try {
+      registrar.confirmLeadership(CONFIRM_TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RegistrarException e) {
+      LOG.debug("cannot confirm leadership; the next commit will detect any fencing", e);
+    }
+  }
+}
