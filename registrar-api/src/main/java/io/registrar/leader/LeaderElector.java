@@ -10,10 +10,8 @@ import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.StarterHooks;
 import io.registrar.leader.internal.loop.AwaitedLead;
 import io.registrar.leader.internal.loop.ElectorLoop;
-import io.registrar.leader.internal.loop.ElectorState;
 import io.registrar.leader.internal.loop.Reads;
 import io.registrar.leader.internal.state.ElectorSettings;
-import io.registrar.leader.internal.term.TermEnd;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
@@ -59,13 +57,11 @@ import java.util.function.Supplier;
  * master cannot commit, even before it notices. Thread-safe.
  */
 public class LeaderElector implements AutoCloseable {
-  private final ElectorState state;
   private final ElectorLoop loop;
   private final Reads reads;
   private final SharedFuture<LeaderEnd> ended;
 
   private LeaderElector(ElectorLoop loop) {
-    this.state = loop.state;
     this.reads = new Reads(loop);
     this.loop = loop;
     this.ended = new SharedFuture<>(loop.ended());
@@ -118,9 +114,7 @@ public class LeaderElector implements AutoCloseable {
 
   static LeaderElector begin(
       StorageSource source, ElectorSettings settings, LeaderListener listener) {
-    ElectorLoop loop = new ElectorLoop(source, settings, listener);
-    loop.begin();
-    return new Viewable(loop);
+    return new Viewable(new ElectorLoop(source, settings, listener).begin());
   }
 
   /** Gives our own modules the {@link ElectorView} without adding a public method for it. */
@@ -132,7 +126,7 @@ public class LeaderElector implements AutoCloseable {
 
     @Override
     public ElectorView view() {
-      return super.state;
+      return super.loop.state;
     }
 
     @Override
@@ -142,7 +136,7 @@ public class LeaderElector implements AutoCloseable {
 
     @Override
     public boolean neverLeads() {
-      return super.state.neverLeads();
+      return super.loop.state.neverLeads();
     }
 
     @Override
@@ -184,7 +178,7 @@ public class LeaderElector implements AutoCloseable {
 
   /** Whether this master leads, and whether it is in order, or why not. Does not block. */
   public LeaderHealth health() {
-    return state.monitor.health();
+    return loop.state.monitor.health();
   }
 
   /**
@@ -196,7 +190,7 @@ public class LeaderElector implements AutoCloseable {
    * @since 1.2.0
    */
   public List<String> warnings() {
-    return state.monitor.warnings();
+    return loop.state.monitor.warnings();
   }
 
   /**
@@ -207,7 +201,7 @@ public class LeaderElector implements AutoCloseable {
    * @since 1.3.0
    */
   public void warnOf(Supplier<Optional<String>> source) {
-    state.monitor.addedWarnings.add(Objects.requireNonNull(source, "source"));
+    loop.state.monitor.addedWarnings.add(Objects.requireNonNull(source, "source"));
   }
 
   /**
@@ -219,7 +213,7 @@ public class LeaderElector implements AutoCloseable {
    * @since 1.2.0
    */
   public Watch outOfOrder(String why) {
-    return state.monitor.declare(why);
+    return loop.state.monitor.declare(why);
   }
 
   /**
@@ -243,8 +237,8 @@ public class LeaderElector implements AutoCloseable {
    */
   public Optional<Candidate> leader() throws UnavailableException {
     return loop.registrar().isPresent()
-        ? Optional.of(state.candidates.self())
-        : state.candidates.leader();
+        ? Optional.of(loop.state.candidates.self())
+        : loop.state.candidates.leader();
   }
 
   /**
@@ -317,12 +311,12 @@ public class LeaderElector implements AutoCloseable {
    * again for each use, because the elector may reopen the storage. Does not block.
    */
   public Optional<MembershipAdmin> membership() {
-    return state.storage.members();
+    return loop.state.storage.members();
   }
 
   /** The {@linkplain Storage#gauges storage's gauges}; none while it is not open. */
   public Map<String, Long> storageGauges() {
-    return state.storage.open().map(open -> open.storage().gauges()).orElse(Map.of());
+    return loop.state.storage.open().map(open -> open.storage().gauges()).orElse(Map.of());
   }
 
   /**
@@ -330,7 +324,7 @@ public class LeaderElector implements AutoCloseable {
    * is closed. Does not block.
    */
   public Watch observe(RegistrarObserver observer) {
-    return state.observers.add(observer);
+    return loop.state.observers.add(observer);
   }
 
   /**
@@ -340,7 +334,7 @@ public class LeaderElector implements AutoCloseable {
    */
   @Deprecated
   public void resign() {
-    loop.term.handOver(TermEnd.RESIGNED);
+    loop.term.resign();
   }
 
   /**
@@ -349,7 +343,7 @@ public class LeaderElector implements AutoCloseable {
    * over. Does not block.
    */
   public void handOver() {
-    loop.term.handOver(TermEnd.HANDED_OVER);
+    loop.term.handOver();
   }
 
   /**

@@ -3,14 +3,12 @@ package io.registrar.leader.internal.loop;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.Succession;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.Place;
-import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
@@ -22,7 +20,6 @@ import io.registrar.leader.LeaderListener;
 import io.registrar.leader.StorageSource;
 import io.registrar.leader.internal.candidacy.Candidacy;
 import io.registrar.leader.internal.candidacy.StepDownSignal;
-import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.leader.internal.state.ElectorSettings;
 import io.registrar.leader.internal.storage.OpenStorage;
@@ -37,7 +34,6 @@ import io.registrar.record.Records;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
-import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
 import java.util.Optional;
 import java.util.Set;
@@ -107,21 +103,14 @@ public final class ElectorLoop {
             stepDownSignal,
             pauseDetector,
             options);
-    this.crashDetection = options.crashDetection().map(this::detectCrashes);
+    this.crashDetection = options.crashDetection().map(state::detectCrashes);
   }
 
-  private CrashDetection detectCrashes(CrashAddress address) {
-    return CrashDetection.start(
-        address,
-        state.candidates.self().id(),
-        () -> state.copy().last().map(it -> it.registry().records()),
-        state.storage::election);
-  }
-
-  public void begin() {
+  public ElectorLoop begin() {
     stopTimer = state.calls.watcher.every(CallWatcher.PERIOD, this::onTimer);
     state.monitor.start();
     thread.start();
+    return this;
   }
 
   private void onTimer() {
@@ -150,14 +139,7 @@ public final class ElectorLoop {
     if (isCalledFromWithin()) {
       throw new IllegalStateException("a move waits for the listener; call it on another thread");
     }
-    Term now =
-        term.running().orElseThrow(() -> new UnavailableException("this master does not lead"));
-    TopPackage.access().behind(now.registrar()).requireMayMove();
-    @SuppressWarnings("deprecation") // deprecated for embedders, because the elector does it here
-    RegistrarOptions there = state.placement().options().movedTo(place.backend());
-    OpenStorage opened = OpenStorage.openTarget(target, there);
-    return new PendingMove(target, opened)
-        .run(now, state.candidates.self(), opened.moveHere(place, progress));
+    return term.move(state.storage, state.candidates.self(), target, place, progress);
   }
 
   public Optional<Watch> holdLead() {
@@ -313,7 +295,6 @@ public final class ElectorLoop {
       return Optional.empty();
     }
     Election election = storage.election().get();
-
     if (election instanceof Succession succession) {
       succession.refuseWhile(() -> state.neverLeads() || !state.monitor.health().isInOrder());
       term.offerTo(succession);
@@ -358,16 +339,17 @@ public final class ElectorLoop {
     try (StandingCell.Reporter reporter = state.standingCell.reporter()) {
       Registrar registrar = Takeover.run(state.storage, state.repair(), storage, moved, reporter);
       try {
-        return lead(new Term(registrar, reporter, lease, this::afterLostLead));
+        return lead(
+            new Term(
+                registrar,
+                reporter,
+                lease,
+                () -> state.monitor.files.orStandby(options.afterLostLead())));
       } catch (RuntimeException | Error e) {
         registrar.close();
         throw e;
       }
     }
-  }
-
-  private AfterLostLead afterLostLead() {
-    return state.monitor.files.foundAnother() ? AfterLostLead.STANDBY : options.afterLostLead();
   }
 
   private TermEnd lead(Term now) {

@@ -13,6 +13,8 @@ import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.PendingRepair;
 import io.registrar.leader.internal.Placement;
 import io.registrar.leader.internal.Terms;
+import io.registrar.leader.internal.crash.CrashAddress;
+import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.leader.internal.state.ElectorSettings;
 import io.registrar.leader.internal.state.HealthMonitor;
 import io.registrar.leader.internal.state.Observers;
@@ -68,6 +70,15 @@ public final class ElectorState implements ElectorView {
       case TAKING_OVER -> CallVerdict.Stage.TAKEOVER;
       case LEADING, STEPPING_DOWN -> CallVerdict.Stage.TERM;
     };
+  }
+
+  /** Starts this master's crash detection, which the caller closes. */
+  CrashDetection detectCrashes(CrashAddress address) {
+    return CrashDetection.start(
+        address,
+        candidates.self().id(),
+        () -> copy().last().map(it -> it.registry().records()),
+        storage::election);
   }
 
   void close() {

@@ -7,6 +7,7 @@ import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.Place;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.WitnessDirectory;
+import io.registrar.leader.AfterLostLead;
 import io.registrar.spi.Storage;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -75,6 +76,11 @@ public final class FileChecks implements AutoCloseable {
   /** Whether the last checks have found another directory. Does not block. */
   public boolean foundAnother() {
     return isAnother(trouble());
+  }
+
+  /** With another directory at its path, a master stays up whatever was chosen. */
+  public AfterLostLead orStandby(AfterLostLead chosen) {
+    return foundAnother() ? AfterLostLead.STANDBY : chosen;
   }
 
   /** Whether they have found it at the path of the storage. Does not block. */

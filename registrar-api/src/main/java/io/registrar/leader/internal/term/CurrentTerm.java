@@ -1,12 +1,23 @@
 package io.registrar.leader.internal.term;
 
+import io.registrar.Progress;
+import io.registrar.RegistrarException;
+import io.registrar.RegistrarOptions;
+import io.registrar.RegistryMove;
 import io.registrar.internal.Succession;
 import io.registrar.internal.commit.TopPackage;
+import io.registrar.leader.StorageSource;
+import io.registrar.leader.internal.storage.CurrentStorage;
+import io.registrar.leader.internal.storage.OpenStorage;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
 import java.util.Optional;
 
 /**
  * An elector's term, if it has one, and every request from outside that ends it. {@link Term} has
- * the events that end it by themselves. Thread-safe; only {@link #awaitHolds} blocks.
+ * the events that end it by themselves. Thread-safe; only {@link #awaitHolds} and {@link #move}
+ * block.
  */
 public final class CurrentTerm {
   /** It stays here while it ends; empty between terms. Only the elector's thread writes it. */
@@ -27,13 +38,38 @@ public final class CurrentTerm {
   }
 
   /** Ends the term for a successor, once its holds are released. */
-  public void handOver(TermEnd how) {
+  public void handOver() {
+    leaveToOthers(TermEnd.HANDED_OVER);
+  }
+
+  /** As {@link #handOver}, but the elector may end afterwards. */
+  public void resign() {
+    leaveToOthers(TermEnd.RESIGNED);
+  }
+
+  private void leaveToOthers(TermEnd how) {
     term.filter(Term::canBeHandedOver).ifPresent(now -> now.endWhenReleased(how));
   }
 
   /** Ends the term with its elector, once its holds are released. */
   public void standDown() {
     term.ifPresent(now -> now.endWhenReleased(TermEnd.CLOSED));
+  }
+
+  /** Moves the term's registry, which ends the term. Blocks until it has moved. */
+  public RegistryMove.Moved move(
+      CurrentStorage from,
+      Candidate self,
+      StorageSource target,
+      RegistryMove.Place place,
+      Progress progress)
+      throws StorageException, RegistrarException, InterruptedException {
+    Term now = running().orElseThrow(() -> new UnavailableException("this master does not lead"));
+    TopPackage.access().behind(now.registrar()).requireMayMove();
+    @SuppressWarnings("deprecation") // deprecated for embedders, because the elector does it here
+    RegistrarOptions there = from.placement().options().movedTo(place.backend());
+    OpenStorage opened = OpenStorage.openTarget(target, there);
+    return new PendingMove(target, opened).run(now, self, opened.moveHere(place, progress));
   }
 
   /** Lets an election end the term when another master would lead better. */

@@ -34,13 +34,13 @@ public final class PendingMove {
    */
   private final CompletableFuture<OpenStorage> unused = new CompletableFuture<>();
 
-  public PendingMove(StorageSource source, OpenStorage target) {
+  PendingMove(StorageSource source, OpenStorage target) {
     this.source = source;
     this.target = target;
   }
 
   /** Moves the term's registry, and then closes whichever storage the elector does not use. */
-  public RegistryMove.Moved run(Term term, Candidate self, RegistryMove move)
+  RegistryMove.Moved run(Term term, Candidate self, RegistryMove move)
       throws StorageException, RegistrarException, InterruptedException {
     boolean moved = false;
     try {
