@@ -136,13 +136,15 @@ class ArchitectureTest {
               "io.registrar.operation..",
               "io.registrar.failover..",
               "io.registrar.tck..",
-              "io.registrar.example..");
+              "io.registrar.example..",
+              "io.registrar.server..");
 
   @ArchTest
   static final ArchRule theLibraryWorksWithoutGuice =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.registrar.guice", "io.registrar.example..")
+          .resideOutsideOfPackages(
+              "io.registrar.guice", "io.registrar.example..", "io.registrar.server..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("com.google.inject..", "io.registrar.guice..");
@@ -155,6 +157,7 @@ class ArchitectureTest {
               "io.registrar.micrometer..",
               "io.registrar.admin..",
               "io.registrar.example..",
+              "io.registrar.server..",
               "io.registrar.spring")
           .should()
           .dependOnClassesThat()
@@ -214,10 +217,15 @@ class ArchitectureTest {
               "io.registrar.tck..",
               "io.registrar.cli..",
               "io.registrar.example..",
+              "io.registrar.server..",
               "io.registrar.benchmark..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("io.registrar.tck..", "io.registrar.cli..", "io.registrar.example..");
+          .resideInAnyPackage(
+              "io.registrar.tck..",
+              "io.registrar.cli..",
+              "io.registrar.example..",
+              "io.registrar.server..");
 
   @ArchTest
   static final ArchRule theLogIsUsedThroughItsPort =
@@ -309,8 +317,8 @@ class ArchitectureTest {
                 "zookeeper",
                 "log",
                 "benchmark",
-                "example.master",
-                "example.fleet",
+                "server.master",
+                "server.fleet",
                 "example.scheduler",
                 "example.flags",
                 "example.mvstore"))

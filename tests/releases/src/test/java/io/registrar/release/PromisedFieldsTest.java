@@ -2,7 +2,7 @@ package io.registrar.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.admin.internal.route.OpenApiResource;
-import io.registrar.example.master.Main;
+import io.registrar.server.master.Main;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -2,8 +2,8 @@ package io.registrar.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.example.master.Main;
 import io.registrar.release.Conversation.Exchange;
+import io.registrar.server.master.Main;
 import io.registrar.tck.fault.ChildJvm;
 import java.nio.file.Path;
 import java.time.Duration;

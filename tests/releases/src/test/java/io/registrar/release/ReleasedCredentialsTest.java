@@ -2,8 +2,8 @@ package io.registrar.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.example.master.Main;
 import io.registrar.login.Login;
+import io.registrar.server.master.Main;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;

@@ -1,12 +1,12 @@
 package io.registrar.cli;
 
 import io.registrar.admin.AdminServer;
-import io.registrar.example.master.flag.FlagReader;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
 import io.registrar.log.ReplicatedLog;
 import io.registrar.log.node.LogOptions;
 import io.registrar.memory.InMemoryStorage;
+import io.registrar.server.master.flag.FlagReader;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.spi.StorageCatalog;
 import java.io.PrintWriter;

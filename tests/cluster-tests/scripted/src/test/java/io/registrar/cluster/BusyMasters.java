@@ -1,9 +1,9 @@
 package io.registrar.cluster;
 
-import io.registrar.example.fleet.ChildMaster;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
+import io.registrar.server.fleet.ChildMaster;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,12 +3,12 @@ package io.registrar.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.cluster.ElectingServer.Kind;
-import io.registrar.example.fleet.ChildMaster;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
 import io.registrar.release.BuiltRelease;
 import io.registrar.release.Release;
+import io.registrar.server.fleet.ChildMaster;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.TcpProxy;
 import io.registrar.tck.fault.internal.FreePorts;

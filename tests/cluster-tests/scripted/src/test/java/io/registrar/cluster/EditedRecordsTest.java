@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.cluster.BusyMasters.Disk;
-import io.registrar.example.fleet.ChildMaster;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.sql.SqlServer;
 import io.registrar.fixture.zookeeper.StandaloneServer;
+import io.registrar.server.fleet.ChildMaster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

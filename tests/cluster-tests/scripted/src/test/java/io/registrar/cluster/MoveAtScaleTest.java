@@ -6,7 +6,6 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryHead;
-import io.registrar.example.fleet.ChildMaster;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.record.Agent;
@@ -14,6 +13,7 @@ import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
 import io.registrar.release.OpenedRegistry;
 import io.registrar.release.Release;
+import io.registrar.server.fleet.ChildMaster;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -48,7 +48,7 @@ class MoveAtScaleTest {
   private static final int BATCH = 2_000;
   private static final int MOVED = 8;
   private static final Duration LIFE = Duration.ofMinutes(15);
-  private static final Class<?> FLEET = io.registrar.example.fleet.Main.class;
+  private static final Class<?> FLEET = io.registrar.server.fleet.Main.class;
   private static final Class<?> COMMAND = io.registrar.cli.Main.class;
 
   @TempDir private Path home;

@@ -2,12 +2,12 @@ package io.registrar.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.example.fleet.ChildMaster;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
 import io.registrar.fixture.zookeeper.Quorum;
+import io.registrar.server.fleet.ChildMaster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -171,7 +171,7 @@ class MoveToLogOfThreeTest {
     flags.add("--file=" + journal());
     return new Program(
         "fleet",
-        Command.of(java(io.registrar.example.fleet.Main.class, flags)).patience(ENDS_WITHIN));
+        Command.of(java(io.registrar.server.fleet.Main.class, flags)).patience(ENDS_WITHIN));
   }
 
   private static List<String> java(Class<?> main, List<String> arguments) {

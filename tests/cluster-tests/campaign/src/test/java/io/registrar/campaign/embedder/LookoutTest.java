@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 /** The lookout goes by words that the product does not promise. Without them it would be blind. */
 class LookoutTest {
   private static final Path CANDIDACY =
-      Checkout.file("registrar-api/src/main/java/io/registrar/leader/internal/candidacy/Candidacy.java");
+      Checkout.file(
+          "registrar-api/src/main/java/io/registrar/leader/internal/candidacy/Candidacy.java");
   private static final Path COMPACTOR =
       Checkout.file("backend-replicated-log/src/main/java/io/registrar/log/registry")
           .resolve("LogCompactor.java");

@@ -1,8 +1,0 @@
-/**
- * Simulated agents that register with a master, leave and return, and journal each acknowledgement,
- * to check that the master keeps all acknowledged changes. Start with {@link
- * io.registrar.example.fleet.Main}.
- *
- * <p>Internal: any release may change it.
- */
-package io.registrar.example.fleet;

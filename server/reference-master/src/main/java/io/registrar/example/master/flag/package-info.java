@@ -1,6 +1,0 @@
-/**
- * Parses the master's flags from the command line, the environment and a file.
- *
- * <p>Internal: any release may change it.
- */
-package io.registrar.example.master.flag;

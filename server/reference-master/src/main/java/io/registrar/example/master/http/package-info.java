@@ -1,6 +1,0 @@
-/**
- * The master's JSON API over HTTP, with one class per resource.
- *
- * <p>Internal: any release may change it.
- */
-package io.registrar.example.master.http;

@@ -1,6 +1,0 @@
-/**
- * Counts of agents, and their meters.
- *
- * <p>Internal: any release may change it.
- */
-package io.registrar.example.master.metric;

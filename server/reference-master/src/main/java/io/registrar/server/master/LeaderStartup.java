@@ -1,0 +1,57 @@
+package io.registrar.server.master;
+
+import io.registrar.Witness;
+import io.registrar.admin.internal.config.AdminSettings;
+import io.registrar.admin.internal.state.ProgramInfo;
+import io.registrar.internal.LibraryVersion;
+import io.registrar.leader.ElectorBuilder;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.StorageSource;
+import io.registrar.server.master.flag.MasterFlags;
+import jakarta.inject.Inject;
+import java.net.URI;
+import java.nio.file.Path;
+
+/** Sets the elector up from the flags. */
+final class LeaderStartup {
+  private final MasterFlags flags;
+
+  @Inject
+  LeaderStartup(MasterFlags flags) {
+    this.flags = flags;
+  }
+
+  /**
+   * @param directory the locked work directory
+   * @param address the advertised address
+   */
+  ElectorBuilder elector(StorageSource storage, Path directory, URI address) {
+    String name = flags.storage().name();
+    ElectorBuilder builder =
+        LeaderElector.on(name, directory, storage)
+            .hostname(flags.admin().listen().hostname().orElseGet(ProgramInfo::hostname))
+            .address(address.toString())
+            .version(LibraryVersion.TEXT)
+            .afterLostLead(flags.election().afterLostLead())
+            .copyAge(flags.election().copyAge())
+            .options(
+                options ->
+                    options
+                        .fetchTimeout(flags.fetchTimeout())
+                        .storeTimeout(flags.storeTimeout())
+                        .queueCapacity(flags.queueCapacity())
+                        .setAside(flags.setAside())
+                        .decisionsKept(flags.decisionsKept())
+                        .witness(
+                            Witness.in(directory, name))); // one file, whatever the registry's name
+    flags.operationLimit().ifPresent(limit -> builder.options(it -> it.operationLimit(limit)));
+    flags.election().crashDetection().ifPresent(builder::crashDetection);
+    if (flags.election().neverLeads()) {
+      builder.neverLead();
+    }
+    // Staying up is of use only if the port takes the repair.
+    return flags.admin().repairs() == AdminSettings.Repairs.ALLOWED
+        ? builder
+        : builder.endIfUnreadable();
+  }
+}

@@ -1,0 +1,65 @@
+package io.registrar.server.master.flag;
+
+import io.registrar.admin.internal.config.OptionTexts;
+import io.registrar.spi.OptionSpelling;
+import io.registrar.spi.StorageOption;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Unparsed flag values by name, each with its origin. The first value added wins. */
+final class FlagTexts implements OptionTexts {
+  private final Map<String, StorageOption<?>> known;
+  private final Map<String, Given> given = new LinkedHashMap<>();
+
+  FlagTexts(Map<String, StorageOption<?>> known) {
+    this.known = known;
+  }
+
+  /**
+   * Adds a value. If the flag is already set, the value is ignored without validation.
+   *
+   * @param name a known flag, with {@code _} between words, or its alias
+   * @param origin where it was given, for messages; empty for the command line
+   * @throws UsageException if the value is invalid
+   */
+  void add(String name, String text, String origin) throws UsageException {
+    StorageOption<?> option = Objects.requireNonNull(known.get(name), name);
+    if (given.containsKey(option.name())) {
+      return;
+    }
+    try {
+      option.read(text);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(
+          e.getMessage() + (origin.isEmpty() ? "" : " (given by " + origin + ")"), e);
+    }
+    given.put(option.name(), new Given(text, origin));
+  }
+
+  /** Whether there is a flag of this name. */
+  boolean knows(String name) {
+    return known.containsKey(name);
+  }
+
+  @Override
+  public <T> Optional<T> find(StorageOption<T> option) {
+    return Optional.ofNullable(given.get(option.name())).map(text -> option.read(text.text()));
+  }
+
+  @Override
+  public OptionSpelling spelling() {
+    return OptionSpelling.FLAGS;
+  }
+
+  /** The values of all flags except these. */
+  Map<String, String> valuesExcept(Iterable<StorageOption<?>> others) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    given.forEach((name, text) -> texts.put(name, text.text()));
+    others.forEach(option -> texts.remove(option.name()));
+    return texts;
+  }
+
+  private record Given(String text, String origin) {}
+}

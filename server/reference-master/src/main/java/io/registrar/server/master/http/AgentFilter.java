@@ -1,0 +1,108 @@
+package io.registrar.server.master.http;
+
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.RequestException;
+import io.registrar.record.Agent;
+import io.registrar.record.AgentState;
+import io.registrar.record.Drain;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Selects the agents that meet all given conditions.
+ *
+ * @param state the agent's status
+ * @param search a substring of the id or host name, ignoring case
+ * @param attribute {@code NAME=VALUE}, or just {@code NAME} for any value
+ * @param machine the host name, ignoring case and white space around it
+ */
+record AgentFilter(
+    Optional<Status> state,
+    Optional<String> search,
+    Optional<String> attribute,
+    Optional<String> machine)
+    implements Predicate<Agent> {
+  static final List<String> PARAMETERS = List.of("state", "search", "attribute", "machine");
+
+  /** An agent's state, or its drain or activation status. */
+  enum Status {
+    REGISTERED(agent -> agent.state() == AgentState.REGISTERED),
+    UNREACHABLE(agent -> agent.state() == AgentState.UNREACHABLE),
+    GONE(agent -> agent.state() == AgentState.GONE),
+    DEACTIVATED(Agent::deactivated),
+    DRAINING(agent -> hasDrainState(agent, Drain.State.DRAINING)),
+    DRAINED(agent -> hasDrainState(agent, Drain.State.DRAINED));
+
+    private final Predicate<Agent> predicate;
+
+    Status(Predicate<Agent> predicate) {
+      this.predicate = predicate;
+    }
+
+    private static boolean hasDrainState(Agent agent, Drain.State state) {
+      return agent.drain().filter(drain -> drain.state() == state).isPresent();
+    }
+
+    private static Status read(String text) {
+      return Arrays.stream(values())
+          .filter(status -> status.name().equals(text.toUpperCase(Locale.ROOT)))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  RequestException.malformed(
+                      "the parameter 'state' must be one of "
+                          + Arrays.stream(values())
+                              .map(status -> status.name().toLowerCase(Locale.ROOT))
+                              .collect(Collectors.joining(", "))
+                          + "; got '"
+                          + text
+                          + "'"));
+    }
+  }
+
+  static AgentFilter read(Query query) {
+    return new AgentFilter(
+        query.find("state").map(Status::read),
+        query.find("search").map(text -> text.toLowerCase(Locale.ROOT)),
+        query.find("attribute"),
+        query.find("machine").map(MachineNames::strip));
+  }
+
+  /** Whether no condition is set. */
+  boolean matchesAll() {
+    return state.isEmpty() && search.isEmpty() && attribute.isEmpty() && machine.isEmpty();
+  }
+
+  @Override
+  public boolean test(Agent agent) {
+    return state.filter(status -> !status.predicate.test(agent)).isEmpty()
+        && search.filter(part -> !contains(agent, part)).isEmpty()
+        && machine
+            .filter(name -> !MachineNames.strip(agent.hostname()).equalsIgnoreCase(name))
+            .isEmpty()
+        && attribute.filter(wanted -> !has(agent.attributes(), wanted)).isEmpty();
+  }
+
+  private static boolean contains(Agent agent, String part) {
+    return agent.id().toLowerCase(Locale.ROOT).contains(part)
+        || agent.hostname().toLowerCase(Locale.ROOT).contains(part);
+  }
+
+  /** Names may contain an equals sign, so the condition cannot be split at one. */
+  private static boolean has(Map<String, String> attributes, String wanted) {
+    for (Map.Entry<String, String> attribute : attributes.entrySet()) {
+      String name = attribute.getKey();
+      if (wanted.startsWith(name)
+          && (wanted.length() == name.length()
+              || wanted.equals(name + "=" + attribute.getValue()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

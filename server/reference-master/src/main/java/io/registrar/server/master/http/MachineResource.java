@@ -1,0 +1,150 @@
+package io.registrar.server.master.http;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.javalin.http.Context;
+import io.registrar.Outcome;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.ChangeResponse;
+import io.registrar.admin.internal.http.Changes;
+import io.registrar.admin.internal.http.JsonBody;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.ReadSource;
+import io.registrar.admin.internal.http.RequestBody;
+import io.registrar.admin.internal.http.RequestException;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
+import io.registrar.operation.StartMaintenance;
+import io.registrar.operation.StopMaintenance;
+import io.registrar.record.Agent;
+import io.registrar.record.JsonCodec;
+import io.registrar.record.Machine;
+import io.registrar.record.MachineId;
+import io.registrar.record.Registry;
+import io.registrar.server.master.AgentReregistration;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Routes to show the maintenance status of machines, take them down and bring them up. */
+final class MachineResource implements Resource {
+  private static final JsonCodec<MachineId> IDS = JsonCodec.of(MachineId.class);
+
+  private final Changes changes;
+  private final ReadSource readSource;
+  private final AgentReregistration agentReregistration;
+
+  @Inject
+  MachineResource(Changes changes, ReadSource readSource, AgentReregistration agentReregistration) {
+    this.changes = changes;
+    this.readSource = readSource;
+    this.agentReregistration = agentReregistration;
+  }
+
+  @Override
+  public void install(Routes routes) {
+    routes.get("/maintenance/status", Permission.READ, this::status);
+    routes.post("/machine/down", Permission.CHANGE, this::down);
+    routes.post("/machine/up", Permission.CHANGE, this::up);
+  }
+
+  private void status(Context ctx) throws IOException {
+    Query.of(ctx, List.of());
+    Registry registry = readSource.registry(ctx);
+    JsonResponses.stream(
+        ctx,
+        json -> {
+          json.writeNumberField("version", registry.version());
+          for (Machine.Mode mode : Machine.Mode.values()) {
+            json.writeArrayFieldStart(mode == Machine.Mode.DOWN ? "down" : "draining");
+            Iterator<Machine> machines =
+                registry.all(Machine.TYPE).filter(machine -> machine.mode() == mode).iterator();
+            while (machines.hasNext()) {
+              JsonResponses.writeRaw(json, Machine.TYPE.codec().encode(machines.next(), null));
+            }
+            json.writeEndArray();
+          }
+        });
+  }
+
+  private void down(Context ctx) {
+    changes.perform(
+        ctx,
+        DownMachines.takeDown(changes.now(), read(ctx)),
+        this::settle,
+        down -> answer(down.machines().stream().map(Machine::id).toList(), Optional.of(down)));
+  }
+
+  private void settle(Outcome<StartMaintenance.Result> outcome) {
+    if (outcome instanceof Outcome.Applied<StartMaintenance.Result> applied) {
+      applied.result().removed().forEach(agent -> agentReregistration.decided(agent.id(), outcome));
+    }
+  }
+
+  private void up(Context ctx) {
+    changes.perform(
+        ctx, new StopMaintenance(read(ctx)), machines -> answer(machines, Optional.empty()));
+  }
+
+  private static ChangeResponse answer(
+      List<MachineId> machines, Optional<StartMaintenance.Result> down) {
+    return new ChangeResponse(
+        200,
+        json -> {
+          write(json, "machines", machines);
+          if (down.isPresent()) {
+            json.writeArrayFieldStart("removedAgents");
+            for (Agent agent : down.get().removed()) {
+              json.writeString(agent.id());
+            }
+            json.writeEndArray();
+            write(json, "withoutAgents", withoutAgents(down.get()));
+          }
+        });
+  }
+
+  /** Machines that matched no agent. This reveals agents that use another name for their host. */
+  private static List<MachineId> withoutAgents(StartMaintenance.Result down) {
+    Set<String> hosts =
+        down.removed().stream()
+            .map(agent -> MachineNames.of(agent.hostname()))
+            .collect(Collectors.toSet());
+    return down.machines().stream()
+        .map(Machine::id)
+        .filter(machine -> Collections.disjoint(MachineNames.strip(machine).names(), hosts))
+        .toList();
+  }
+
+  private static void write(JsonGenerator json, String field, List<MachineId> machines)
+      throws IOException {
+    json.writeArrayFieldStart(field);
+    for (MachineId machine : machines) {
+      JsonResponses.writeRaw(json, IDS.encode(machine, null));
+    }
+    json.writeEndArray();
+  }
+
+  private List<MachineId> read(Context ctx) {
+    Query.of(ctx, List.of());
+    JsonBody body = MesosBody.listOrObject(RequestBody.read(ctx), "machines", List.of("machines"));
+    Registry now = changes.now();
+    List<MachineId> machines =
+        MachineBody.read(body, "machines").stream().map(id -> MachineNames.find(now, id)).toList();
+    if (machines.isEmpty()) {
+      throw RequestException.malformed("'machines' must name at least one machine");
+    }
+    Set<MachineId> seen = new HashSet<>();
+    for (MachineId machine : machines) {
+      if (!seen.add(machine)) {
+        throw RequestException.malformed("the machine '" + machine + "' is named twice");
+      }
+    }
+    return machines;
+  }
+}
