@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Which package may use which, over all modules; {@code docs/architecture.md} says why. */
 @AnalyzeClasses(
@@ -187,6 +188,35 @@ class ArchitectureTest {
     public String getDescription() {
       return "rooms";
     }
+  }
+
+  /** Each part of the elector uses only those after it, and no other module uses any. */
+  @ArchTest
+  static void theElectorsPartsKeepTheirOrder(JavaClasses classes) {
+    List<String> parts =
+        Stream.of("loop", "candidacy", "state", "term", "storage")
+            .map(name -> "io.registrar.leader.internal." + name)
+            .toList();
+    for (int i = 0; i < parts.size(); i++) {
+      String[] users =
+          Stream.concat(Stream.of("io.registrar.leader"), parts.stream().limit(i + 1))
+              .toArray(String[]::new);
+      classes()
+          .that()
+          .resideInAPackage(parts.get(i))
+          .should()
+          .onlyHaveDependentClassesThat()
+          .resideInAnyPackage(users)
+          .check(classes);
+    }
+  }
+
+  @ArchTest
+  static void theElectorsPackageHasOnlyItsPromisedTypes(JavaClasses classes) {
+    assertThat(classes.getPackage("io.registrar.leader").getClasses())
+        .filteredOn(it -> it.isTopLevelClass() && !it.getSimpleName().equals("package-info"))
+        .isNotEmpty()
+        .allMatch(it -> it.getModifiers().contains(JavaModifier.PUBLIC));
   }
 
   /** Internal packages may use the public value types and exceptions, but not the facades. */

@@ -36,7 +36,6 @@ import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.watch.Watch;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -48,8 +47,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ElectorLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
-  private static final Set<TermEnd.Remedy> STILL_READABLE =
-      Set.of(TermEnd.Remedy.NONE, TermEnd.Remedy.TRY_AGAIN);
   private static final long DIRECTORY_POLL_MILLIS = 200;
 
   public final ElectorState state;
@@ -75,10 +72,7 @@ public final class ElectorLoop {
   private final Backoff backoff = new Backoff();
   private final StorageOpenings openings;
 
-  /**
-   * The records that this master has just moved, for its takeover of the target. Emptied by that
-   * takeover, or by a first round that does not win.
-   */
+  /** What this master has just moved, until it takes the target over or loses the first round. */
   private Optional<Records> justMoved = Optional.empty();
 
   /** Whether standing by has been announced since the last term began, or since the start. */
@@ -189,7 +183,7 @@ public final class ElectorLoop {
     TermEnd end = TermEnd.CLOSED;
     try {
       end = loop();
-      if (!closing && STILL_READABLE.contains(end.remedy())) { // this master still answers reads
+      if (!closing && end.leavesStorageReadable()) { // this master still answers reads
         state.candidates.keepWarm();
       }
     } catch (InterruptedException e) {

@@ -208,6 +208,10 @@ public record TermEnd(Reason reason, String explanation, Remedy remedy, Optional
     return new TermEnd(Reason.RESIGNED, explanation, Remedy.FOLLOW_MOVE, cause);
   }
 
+  public boolean leavesStorageReadable() {
+    return remedy == Remedy.NONE || remedy == Remedy.TRY_AGAIN;
+  }
+
   /** Whether to return to standby: a retry can help, and the options allow it. */
   public boolean standsByAgain(AfterLostLead choice) {
     return remedy == Remedy.STAND_BY
