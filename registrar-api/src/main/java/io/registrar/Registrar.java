@@ -209,7 +209,7 @@ public final class Registrar implements AutoCloseable {
    * optional. To save it on a busy leader, use {@link io.registrar.snapshot.SavePacer}.
    */
   public Snapshot snapshot() {
-    return inner.snapshot();
+    return inner.commits.snapshot();
   }
 
   /** The master that this registrar leads for. */
@@ -232,7 +232,7 @@ public final class Registrar implements AutoCloseable {
    *     reason
    */
   public void confirmLeadership(Duration timeout) throws RegistrarException, InterruptedException {
-    inner.confirmLeadership(timeout);
+    inner.commits.confirmLeadership(timeout);
   }
 
   /** The registry's feature level, and the highest one this program supports. */
@@ -266,7 +266,7 @@ public final class Registrar implements AutoCloseable {
    * {@code allOf} and {@code anyOf} a new one.
    */
   public CompletableFuture<Termination> terminated() {
-    return inner.terminated();
+    return inner.commits.status.forCallers.copy();
   }
 
   /**
@@ -275,12 +275,12 @@ public final class Registrar implements AutoCloseable {
    * @since 1.1.0
    */
   public boolean hasTerminated() {
-    return inner.hasTerminated();
+    return inner.commits.status.terminated.isDone();
   }
 
   /** How many operations wait for a commit now. */
   public int queued() {
-    return inner.queued();
+    return inner.commits.queued();
   }
 
   /**

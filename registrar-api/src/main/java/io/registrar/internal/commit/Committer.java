@@ -6,9 +6,6 @@ import io.registrar.Termination;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.edit.MoveCommit;
-import io.registrar.internal.expiry.Stalls;
-import io.registrar.internal.header.RegistrySuccessor;
-import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.LimitExceededException;
@@ -28,21 +25,6 @@ import org.slf4j.LoggerFactory;
  * <p>Sequential code: {@link CommitLoop} lets one thread in at a time.
  */
 final class Committer {
-  /** Callbacks to the registrar. */
-  interface Owner {
-    /** A new state is durable. */
-    void published(Registry registry, Batch changes);
-
-    /** The registry is now active in another storage. */
-    void moved(RegistrySuccessor there);
-
-    /** The writer is terminating; further submissions must be rejected. */
-    void ending(Termination termination);
-
-    /** All submissions are answered, and no more calls are made on the session. Idempotent. */
-    void ended(Termination termination);
-  }
-
   private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
 
   private final CommittedState state;
@@ -50,9 +32,9 @@ final class Committer {
   private final PendingOperations pending;
   private final BatchFiller filler;
   private final OutcomeNotifier notifier;
-  private final Owner owner;
+  private final RegistrarStatus status;
   private final CallSlot slot;
-  private final Stalls stalls;
+  private final CommitListener listener;
   private final DeduplicatedWarning outage = new DeduplicatedWarning(LOG);
 
   // The operations of this round, and whether they were sent to the storage.
@@ -80,7 +62,7 @@ final class Committer {
    */
   private @Nullable Termination termination;
 
-  /** Whether the end has failed all pending submissions, so that only the owner is left to tell. */
+  /** Whether the end has failed all pending submissions, so that only the status is left to set. */
   private boolean callersFailed;
 
   /** A commit in the background, and the batch that is decided meanwhile. */
@@ -92,17 +74,17 @@ final class Committer {
       WatchedSession session,
       PendingOperations pending,
       OutcomeNotifier notifier,
-      Owner owner,
+      RegistrarStatus status,
       CallSlot slot,
-      Stalls stalls) {
+      CommitListener listener) {
     this.state = state;
     this.session = session;
     this.pending = pending;
-    this.filler = new BatchFiller(state, pending, session, slot, stalls.anyTypeHasGrace());
+    this.filler = new BatchFiller(state, pending, session, slot, listener.anyTypeHasGrace());
     this.notifier = notifier;
-    this.owner = owner;
+    this.status = status;
     this.slot = slot;
-    this.stalls = stalls;
+    this.listener = listener;
   }
 
   boolean hasEnded() {
@@ -195,8 +177,8 @@ final class Committer {
   }
 
   private void committed(PendingBatch batch, Batch changes, WatchedSession.Durable commit) {
-    stalls.committed();
-    owner.published(state.advance(batch, commit.version()), changes);
+    listener.committed();
+    status.published(state.advance(batch, commit.version()), changes);
     MoveCommit move = batch.moveCommit();
     Termination moved = move == null ? null : activateTarget(move, commit.version());
     due = moved;
@@ -214,7 +196,7 @@ final class Committer {
     String moved = "the registry has moved " + move.note();
     try {
       move.activation().at(version);
-      owner.moved(move.successor());
+      status.moved(move.successor());
       LOG.info("{}; its registrar is terminating", moved);
       return SessionFailure.moved(moved);
     } catch (StorageException e) {
@@ -251,10 +233,10 @@ final class Committer {
 
   private void failed(List<? extends Submission> inFlight, StorageException e) {
     if (e instanceof UnavailableException) {
-      stalls.failed();
+      listener.failed();
       String why = "the registry's storage could not be reached, and nothing was changed: ";
       notifier.failed(
-          inFlight, TopPackage.access().unreachable(why + e.getMessage(), e), Failure.UNREACHABLE);
+          inFlight, Exceptions.make().unreachable(why + e.getMessage(), e), Failure.UNREACHABLE);
       outage.warn("the leader cannot reach its storage", String.valueOf(e.getMessage()));
     } else {
       SessionFailure failure = SessionFailure.of(e);
@@ -319,21 +301,21 @@ final class Committer {
   private void end(List<? extends Submission> inFlight, SessionFailure failure) {
     if (!hasEnded()) {
       due = failure.termination();
-      owner.ending(due); // first, so that a caller who fails can tell why
+      status.ending(due); // first, so that a caller who fails can tell why
       notifier.failed(inFlight, failure.exception().get(), failure.failure());
     }
     end(failure.termination());
   }
 
-  /** Rejects new submissions, fails pending ones and notifies the owner. The first reason wins. */
+  /** Rejects new submissions, fails pending ones and publishes the end. The first reason wins. */
   void end(Termination reason) {
     Termination why = termination == null ? reason : termination;
     if (!callersFailed) {
       termination = why;
-      owner.ending(why); // from here on nothing new is accepted
-      notifier.failed(pending.end(), TopPackage.access().ended(why), Failure.ENDED);
+      status.ending(why); // from here on nothing new is accepted
+      notifier.failed(pending.end(), Exceptions.make().ended(why), Failure.ENDED);
       callersFailed = true;
     }
-    owner.ended(why);
+    status.ended(why);
   }
 }

@@ -1,6 +1,5 @@
 package io.registrar.internal.commit;
 
-import io.registrar.Operation;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryRule;
 import io.registrar.internal.expiry.Receipt;
@@ -25,13 +24,10 @@ final class ExpiryRules {
   }
 
   private static <V> Optional<ExpiryRule<V>> ruleOf(RecordType<V> type) {
+    TopPackage top = TopPackage.access();
     Optional<Function<V, DraftOperation<?>>> operation =
-        type.operationOnExpiry().map(given -> value -> onDraft(given.apply(value)));
+        type.operationOnExpiry().map(given -> value -> top.onDraft(given.apply(value)));
     return type.expiry()
         .map(it -> new ExpiryRule<>(type, it.stamp(), any -> it.retention(), operation));
-  }
-
-  private static <R> DraftOperation<R> onDraft(Operation<R> operation) {
-    return TopPackage.access().onDraft(operation);
   }
 }

@@ -23,17 +23,16 @@ import org.jspecify.annotations.Nullable;
  * What other threads see of the writer: its latest state, and whether it has ended. Also has the
  * threads that end with it.
  */
-final class RegistrarStatus implements Committer.Owner {
+public final class RegistrarStatus {
   private static final long WITNESS_BEFORE_END_MILLIS = 1_000;
 
-  final Waiting waiting;
-  final LatestRegistry latest = new LatestRegistry();
+  public final Waiting waiting;
+  public final LatestRegistry latest = new LatestRegistry();
+  public final OutcomeFuture<Termination> terminated;
+  public final SharedFuture<Termination> forCallers;
+  public final CompletableFuture<Boolean> endDelivered = new CompletableFuture<>();
   final CountDownLatch ended = new CountDownLatch(1);
-  final OutcomeFuture<Termination> terminated;
-  final SharedFuture<Termination> forCallers;
-
-  final CompletableFuture<Boolean> endDelivered = new CompletableFuture<>();
-  private final WitnessUpdater witness;
+  final WitnessUpdater witness;
   private final LatestRegistry electorsCopy;
   private volatile Registry registry;
   private volatile @Nullable Termination termination;
@@ -50,17 +49,17 @@ final class RegistrarStatus implements Committer.Owner {
     waiting.callbacks().start();
   }
 
-  Registry registry() {
+  public Registry registry() {
     return registry;
   }
 
   /** Null while submissions are accepted. */
-  @Nullable Termination termination() {
+  public @Nullable Termination termination() {
     return termination;
   }
 
-  @Override
-  public void published(Registry now, Batch changes) {
+  /** A new state is durable. */
+  void published(Registry now, Batch changes) {
     LatestRegistry.Step step = new LatestRegistry.Step(registry.version(), changes);
     registry = now; // first: a listener may read it
     latest.advance(now, step);
@@ -68,18 +67,18 @@ final class RegistrarStatus implements Committer.Owner {
     witness.saw(now);
   }
 
-  @Override
-  public void moved(RegistrySuccessor there) {
+  /** The registry is now active in another storage. */
+  void moved(RegistrySuccessor there) {
     witness.moved(there);
   }
 
-  @Override
-  public void ending(Termination why) {
+  /** The writer is terminating; further submissions must be rejected. */
+  void ending(Termination why) {
     termination = why;
   }
 
-  @Override
-  public void ended(Termination why) {
+  /** All submissions are answered, and no more calls are made on the session. Idempotent. */
+  void ended(Termination why) {
     if (ended.getCount() > 0) {
       witness.end();
     }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * @param exception the exception for in-flight operations
  * @param failure their category in metrics
  */
-record SessionFailure(
+public record SessionFailure(
     Termination termination, Supplier<RegistrarException> exception, Failure failure) {
   static final Termination CLOSED =
       new Termination(Termination.Reason.CLOSED, "it was closed", Optional.empty());
@@ -42,7 +42,7 @@ record SessionFailure(
             Optional.of(e));
     return new SessionFailure(
         termination,
-        () -> TopPackage.access().ended(termination),
+        () -> Exceptions.make().ended(termination),
         fenced ? Failure.FENCED : Failure.STORAGE_FAILED);
   }
 
@@ -51,7 +51,7 @@ record SessionFailure(
     return new Termination(
         Termination.Reason.STORAGE_FAILED,
         where,
-        Optional.of(new IncompatibleException(where, TopPackage.access().moved(where))));
+        Optional.of(new IncompatibleException(where, Exceptions.make().moved(where))));
   }
 
   /** A commit overran its timeout, in violation of the storage contract. */
@@ -67,14 +67,14 @@ record SessionFailure(
             overdue("a confirmation", waited, given),
             Optional.empty());
     return new SessionFailure(
-        termination, () -> TopPackage.access().ended(termination), Failure.STORAGE_FAILED);
+        termination, () -> Exceptions.make().ended(termination), Failure.STORAGE_FAILED);
   }
 
   /** An unexpected exception while a commit was in flight. */
   static SessionFailure faultDuringCommit(Throwable fault) {
     return new SessionFailure(
         fault(fault),
-        () -> TopPackage.access().unknown("unexpected error during the commit", fault),
+        () -> Exceptions.make().unknown("unexpected error during the commit", fault),
         Failure.FAULT);
   }
 
@@ -89,7 +89,8 @@ record SessionFailure(
         Optional.empty());
   }
 
-  static boolean isStuck(Termination end) {
+  /** Whether a registrar ended at its operation limit, after which another may follow. */
+  public static boolean endedAtLimit(Termination end) {
     return end.reason() == Termination.Reason.FAULT && end.explanation().startsWith(STUCK);
   }
 
@@ -105,7 +106,7 @@ record SessionFailure(
     return new SessionFailure(
         new Termination(Termination.Reason.OUTCOME_UNKNOWN, why, cause),
         () ->
-            TopPackage.access()
+            Exceptions.make()
                 .unknown("it is not known whether this took effect: " + why, cause.orElse(null)),
         Failure.OUTCOME_UNKNOWN);
   }

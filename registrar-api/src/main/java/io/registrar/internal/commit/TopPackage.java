@@ -3,8 +3,6 @@ package io.registrar.internal.commit;
 import io.registrar.Operation;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
-import io.registrar.RegistrarException;
-import io.registrar.Termination;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
@@ -15,13 +13,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What the package {@code io.registrar} lets the library's other packages do, and nobody else. */
-public abstract class TopPackage {
+public abstract class TopPackage extends Exceptions {
   private static volatile @Nullable TopPackage installed;
 
   /** The initializer of {@link Registrar} makes the only instance. */
   protected TopPackage() {}
 
   public static void install(TopPackage access) {
+    makeWith(access);
     installed = access;
   }
 
@@ -45,14 +44,4 @@ public abstract class TopPackage {
   public abstract <R> DraftOperation<R> onDraft(Operation<R> operation);
 
   public abstract RecoveryException notRecovered(UnfitRegistryException why);
-
-  public abstract RegistrarException busy(String message);
-
-  public abstract RegistrarException unreachable(String message, Throwable cause);
-
-  public abstract RegistrarException unknown(String message, @Nullable Throwable cause);
-
-  public abstract RegistrarException ended(Termination termination);
-
-  public abstract Exception moved(String message);
 }

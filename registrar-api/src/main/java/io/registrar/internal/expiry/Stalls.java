@@ -1,6 +1,7 @@
 package io.registrar.internal.expiry;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.registrar.internal.commit.CommitListener;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.time.TermClock;
 import io.registrar.record.RecordType;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
  * <p>Each query first accounts for the time that has passed. After a pause, the answer therefore
  * does not depend on which thread wakes first. Thread-safe; no method blocks.
  */
-public final class Stalls {
+public final class Stalls implements CommitListener {
   /**
    * While writes fail, a write is tried at least this often. So for this long after a failure, it
    * is not known whether writes work again.
@@ -117,6 +118,7 @@ public final class Stalls {
     graces.forEach((kind, it) -> extensions.put(kind, QueueExtension.none(it.thresholdMillis)));
   }
 
+  @Override
   public boolean anyTypeHasGrace() {
     return !graces.isEmpty();
   }
@@ -196,12 +198,14 @@ public final class Stalls {
   }
 
   /** A write has failed, or found the queue full. Writes count as failing until one commits. */
+  @Override
   public void failed() {
     if (anyTypeHasGrace()) {
       noteFailure();
     }
   }
 
+  @Override
   public void committed() {
     if (writesFail) {
       endFailing();

@@ -46,7 +46,7 @@ public final class PeriodicListener implements LeaderListener {
         () ->
             term.map(Term::isOver).orElseGet(inner::isEnding)
                 || inner.isFailing()
-                || inner.hasTerminated();
+                || registrar.hasTerminated();
     try (TaskFailures failures = new TaskFailures(name, log(), inner.calls())) {
       while (!over.getAsBoolean()) {
         boolean mayRun = term.map(Term::holdsLease).orElse(true);

@@ -5,7 +5,7 @@ import io.registrar.Termination;
 import io.registrar.internal.Causes;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.TurnedAway;
-import io.registrar.internal.commit.LeadingRegistrar;
+import io.registrar.internal.commit.SessionFailure;
 import io.registrar.internal.recovery.BlockedTakeoverException;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderEnd;
@@ -105,7 +105,7 @@ public record TermEnd(Reason reason, String explanation, Remedy remedy, Optional
               cause.filter(TermEnd::isDamage).isPresent() ? Remedy.REPAIR : Remedy.OPEN_AGAIN,
               cause);
       case FAULT ->
-          LeadingRegistrar.endedAtLimit(end)
+          SessionFailure.endedAtLimit(end)
               ? new TermEnd(Reason.RESIGNED, end.explanation(), Remedy.TRY_AGAIN, cause)
               : new TermEnd(Reason.FAULT, end.explanation(), Remedy.NEW_PROCESS, cause);
     };

@@ -1,0 +1,119 @@
+package io.registrar.internal.commit;
+
+import io.registrar.Outcome;
+import io.registrar.internal.calls.CallWatcher;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.edit.SoleOperation;
+import io.registrar.internal.expiry.Expirer;
+import io.registrar.internal.expiry.ExpiryRule;
+import io.registrar.internal.expiry.Stalls;
+import io.registrar.internal.recovery.Recovered;
+import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.time.ClockLags;
+import io.registrar.internal.time.ClockReader;
+import io.registrar.internal.time.MeasuringClock;
+import io.registrar.internal.time.TermClock;
+import io.registrar.internal.time.TimeLedger;
+import io.registrar.internal.time.TwoClocks;
+import io.registrar.record.Records;
+import io.registrar.spi.Storage;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Ties a term's clock and the expiry of records to its commit path. Each needs the other, so this
+ * class makes both. Thread-safe.
+ */
+final class TermExpiry implements Expirer.Writer {
+  final TermClock clock;
+  final Stalls stalls;
+  final CommitPath commits;
+  final Expirer expirer;
+  private final Setup setup;
+
+  TermExpiry(Recovered recovered, Storage storage, Setup setup, boolean clockTrusted) {
+    this.setup = setup;
+    List<ExpiryRule<?>> rules = ExpiryRules.rulesOf(setup.types());
+    Records records = recovered.registry().records();
+    clock =
+        clockTrusted
+            ? TermClock.trusting(setup.options().clock())
+            : new MeasuringClock(
+                setup.options().clock(),
+                System::nanoTime,
+                ClockLags.of(records, System::nanoTime, this::submit),
+                records,
+                TimeLedger.termOf(recovered.header().history().newest(), records),
+                ExpiryRules.kindsOf(rules));
+    stalls = new Stalls(setup.types(), clock, System::nanoTime, this::heldUpMillis);
+    commits = new CommitPath(recovered, storage, setup, clock.ages(), stalls);
+    CompletableFuture<?> endDelivered = commits.status.endDelivered;
+    endDelivered.thenRun(calls().watcher.every(CallWatcher.PERIOD, this::onTimer));
+    expirer = new Expirer(rules, storage.usualBatch(), clock, stalls, System::nanoTime, this);
+    expirer.start();
+    if (clock.ages() instanceof TwoClocks clocks) {
+      end().thenRun(ClockReader.start(storage, setup.options().storeTimeout(), clocks)::end);
+      endDelivered.thenRun(calls().watcher.every(Duration.ofSeconds(1), clocks::saveLags));
+    }
+  }
+
+  private void onTimer() {
+    commits.onTimer();
+    if (stalls.anyTypeHasGrace()) {
+      stalls.measure();
+    }
+  }
+
+  private long heldUpMillis() {
+    return commits.heldUpMillis();
+  }
+
+  /** Wraps a caller's operation, so that its wait in the queue does not count against leases. */
+  <R> DraftOperation<R> ofCaller(DraftOperation<R> operation) {
+    return timed(operation instanceof SoleOperation ? operation : stalls.measuringQueue(operation));
+  }
+
+  /** Lets the clock add its records, except to a move's last commit, which must change none. */
+  private <R> DraftOperation<R> timed(DraftOperation<R> operation) {
+    if (operation instanceof SoleOperation) {
+      return operation;
+    }
+    return edit -> {
+      R result = operation.perform(edit);
+      clock.afterOperation(edit);
+      return result;
+    };
+  }
+
+  /** Queues what the clock has left to save, before the commit path is closed. */
+  void saveClock() {
+    clock.atEnd().map(commits::hurriedIfAlone).ifPresent(this::submit);
+  }
+
+  @Override
+  public Records records() {
+    return commits.status.registry().records();
+  }
+
+  @Override
+  public <R> CompletableFuture<Outcome<R>> submit(DraftOperation<R> operation) {
+    return commits.submitOwn(timed(operation));
+  }
+
+  @Override
+  public int capacity() {
+    return setup.options().queueCapacity();
+  }
+
+  @Override
+  public CompletableFuture<?> end() {
+    return commits.status.terminated;
+  }
+
+  @Override
+  public ForeignCalls calls() {
+    return setup.calls();
+  }
+}
