@@ -1,8 +1,8 @@
 package io.registrar;
 
-import io.registrar.internal.commit.LeadingRegistrar;
-import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Recovery;
 import io.registrar.internal.recovery.Setup;

@@ -1,7 +1,7 @@
 package io.registrar;
 
 import io.registrar.internal.UrlSecrets;
-import io.registrar.internal.commit.LeadingRegistrar;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.move.LastCopy;
 import io.registrar.internal.move.MoveTarget;
 import io.registrar.spi.Capability;

@@ -8,7 +8,7 @@ import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.Place;
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.operation.PruneAgents;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentState;

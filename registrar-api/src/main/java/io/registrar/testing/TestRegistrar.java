@@ -9,7 +9,7 @@ import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryImport;
 import io.registrar.RegistryOrigin;
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.memory.SharedMemory;

@@ -2,7 +2,7 @@ package io.registrar.internal.expiry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
 import java.time.Duration;

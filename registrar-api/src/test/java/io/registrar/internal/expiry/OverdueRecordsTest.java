@@ -3,8 +3,8 @@ package io.registrar.internal.expiry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Refusal;
-import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.expiry.Overdue.Why;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.internal.time.TimeLedger;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;

@@ -3,7 +3,7 @@ package io.registrar.internal.expiry;
 import io.registrar.Ages;
 import io.registrar.Operation;
 import io.registrar.failover.Pruning;
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.MarkAgentGone;
 import io.registrar.record.Agent;

@@ -2,10 +2,10 @@ package io.registrar.internal.expiry;
 
 import io.registrar.Outcome;
 import io.registrar.Refusal;
-import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryOracle.Change;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.record.Records;
 import java.io.IOException;
 import java.util.ArrayList;

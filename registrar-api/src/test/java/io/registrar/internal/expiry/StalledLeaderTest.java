@@ -9,7 +9,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryEdit;
 import io.registrar.UnreachableException;
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;

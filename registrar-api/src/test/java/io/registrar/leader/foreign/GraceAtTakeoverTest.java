@@ -9,7 +9,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.registrar.Registrar;
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderListener;
 import io.registrar.leader.internal.ElectorView;

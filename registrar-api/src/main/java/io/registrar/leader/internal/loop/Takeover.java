@@ -2,8 +2,8 @@ package io.registrar.leader.internal.loop;
 
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
-import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.follow.FeedFollower;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.standing.Standing;

@@ -5,7 +5,7 @@ import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.internal.Succession;
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.leader.StorageSource;
 import io.registrar.leader.internal.storage.CurrentStorage;
 import io.registrar.leader.internal.storage.OpenStorage;

@@ -1,8 +1,8 @@
 package io.registrar.leader.internal.term;
 
 import io.registrar.Registrar;
-import io.registrar.internal.commit.LeadingRegistrar;
-import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.leader.LeaderListener;
 import io.registrar.leader.LeaderTask;
 import java.time.Duration;

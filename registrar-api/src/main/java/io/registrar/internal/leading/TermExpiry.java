@@ -1,8 +1,9 @@
-package io.registrar.internal.commit;
+package io.registrar.internal.leading;
 
 import io.registrar.Outcome;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.commit.CommitPath;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.edit.SoleOperation;
 import io.registrar.internal.expiry.Expirer;

@@ -1,8 +1,9 @@
-package io.registrar.internal.commit;
+package io.registrar.internal.leading;
 
 import io.registrar.Operation;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
+import io.registrar.internal.commit.Exceptions;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;

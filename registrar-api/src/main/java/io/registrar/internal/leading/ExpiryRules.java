@@ -1,4 +1,4 @@
-package io.registrar.internal.commit;
+package io.registrar.internal.leading;
 
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryRule;

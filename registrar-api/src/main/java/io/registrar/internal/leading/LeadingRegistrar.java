@@ -1,4 +1,4 @@
-package io.registrar.internal.commit;
+package io.registrar.internal.leading;
 
 import io.registrar.Ages;
 import io.registrar.Outcome;
@@ -9,6 +9,7 @@ import io.registrar.Termination;
 import io.registrar.UpgradeStatus;
 import io.registrar.internal.ContextLoader;
 import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.commit.CommitPath;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.Overdue;
 import io.registrar.internal.outcome.Waiting;
