@@ -1,0 +1,53 @@
+package io.registrar.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import java.util.List;
+
+/** The commit path can be read alone, and keeps the shells that released jars link to. */
+@AnalyzeClasses(
+    packages = "io.registrar",
+    importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
+class CommitPathRoomsTest {
+  private static final String COMMIT = "io.registrar.internal.commit";
+  private static final String LEADING = "io.registrar.internal.leading";
+  private static final String SHELLS = COMMIT + "\\.(TopPackage|LeadingRegistrar)";
+
+  @ArchTest
+  static final ArchRule commitsKnowNeitherExpiryNorItsClocks =
+      noClasses()
+          .that()
+          .resideInAPackage(COMMIT)
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              LEADING, "io.registrar.internal.expiry", "io.registrar.internal.time");
+
+  @ArchTest
+  static final ArchRule onlyReleasedJarsUseTheShells =
+      classes()
+          .that()
+          .haveNameMatching(SHELLS)
+          .should()
+          .onlyHaveDependentClassesThat()
+          .haveNameMatching(SHELLS + "|" + LEADING + "\\.TopPackage");
+
+  @ArchTest
+  static void theReleasedAdminPortStillLinks(JavaClasses classes) {
+    assertThat(classes.get(COMMIT + ".TopPackage").getMethods())
+        .extracting(JavaMethod::getName, it -> it.getRawReturnType().getName())
+        .contains(
+            tuple("access", COMMIT + ".TopPackage"), tuple("behind", COMMIT + ".LeadingRegistrar"));
+    assertThat(classes.get(COMMIT + ".LeadingRegistrar").getMethod("overdue").getRawReturnType())
+        .matches(it -> it.isEquivalentTo(List.class));
+  }
+}
