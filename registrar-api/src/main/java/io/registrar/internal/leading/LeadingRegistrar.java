@@ -179,7 +179,7 @@ public final class LeadingRegistrar {
    */
   public void close(Runnable afterSession) {
     waiting.requirePossible();
-    expiry.saveClock();
+    expiry.clock.atEnd().map(commits::hurriedIfAlone).ifPresent(expiry::submit);
     commits.close(afterSession);
   }
 

@@ -71,26 +71,18 @@ final class TermExpiry implements Expirer.Writer {
     return commits.heldUpMillis();
   }
 
-  /** Wraps a caller's operation, so that its wait in the queue does not count against leases. */
+  /** Wraps a caller's operation, except a move's last commit, which must change no record. */
   <R> DraftOperation<R> ofCaller(DraftOperation<R> operation) {
-    return timed(operation instanceof SoleOperation ? operation : stalls.measuringQueue(operation));
+    return operation instanceof SoleOperation ? operation : timed(stalls.measuringQueue(operation));
   }
 
-  /** Lets the clock add its records, except to a move's last commit, which must change none. */
+  /** Lets the clock add its records to the operation's changes. */
   private <R> DraftOperation<R> timed(DraftOperation<R> operation) {
-    if (operation instanceof SoleOperation) {
-      return operation;
-    }
     return edit -> {
       R result = operation.perform(edit);
       clock.afterOperation(edit);
       return result;
     };
-  }
-
-  /** Queues what the clock has left to save, before the commit path is closed. */
-  void saveClock() {
-    clock.atEnd().map(commits::hurriedIfAlone).ifPresent(this::submit);
   }
 
   @Override
