@@ -1,24 +1,13 @@
 package io.registrar.internal.standing;
 
+import io.registrar.internal.LostDiskWords;
 import java.util.List;
 
-/**
- * Marks the warnings with which a storage says that its members have lost too many disks for
- * waiting to help. The admin port and the command know these warnings by their first words, also
- * across releases, so those words must not change.
- */
+/** Recognises and ranks the warnings that begin with the {@link LostDiskWords}. */
 public final class LostDisks {
-  /** Begins a warning that names the ways out. */
-  public static final String ADVICE = "waiting does not help: ";
-
-  /** Begins a warning that withholds them, because the known membership may be an old one. */
-  public static final String DOUBT = "the membership of the log may be out of date here: ";
-
-  /** Begins the warning of a member that has no vote, and refers the operator to one that has. */
-  public static final String UNCONFIRMED = "too many disks of the log seem to be new: ";
-
   /** Where masters disagree, a warning with an earlier beginning overrules the later ones. */
-  public static final List<String> BY_RANK = List.of(DOUBT, ADVICE, UNCONFIRMED);
+  public static final List<String> BY_RANK =
+      List.of(LostDiskWords.DOUBT, LostDiskWords.ADVICE, LostDiskWords.UNCONFIRMED);
 
   private LostDisks() {}
 

@@ -2,7 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import static java.util.stream.Collectors.joining;
 
-import io.registrar.internal.standing.LostDisks;
+import io.registrar.internal.LostDiskWords;
 import io.registrar.log.internal.consensus.step.Disks.Loss;
 import io.registrar.log.paxos.MemberId;
 import java.util.List;
@@ -23,13 +23,13 @@ final class LossAdvice {
   static String of(Loss loss, UnaryOperator<String> spelling) {
     return switch (loss.finding()) {
       case MAJORITY_LOST ->
-          LostDisks.ADVICE
+          LostDiskWords.ADVICE
               + "the log's majority is lost. "
               + count(loss)
               + " If the disks are gone, bring"
               + waysOut(loss);
       case VOTERS_UNHEARD ->
-          LostDisks.ADVICE
+          LostDiskWords.ADVICE
               + "start or reconnect "
               + members(loss.toAsk())
               + ", which may know of a later change of members. "
@@ -37,7 +37,7 @@ final class LossAdvice {
               + " Only if no further member can be started, bring"
               + waysOut(loss);
       case UNCONFIRMED ->
-          LostDisks.UNCONFIRMED
+          LostDiskWords.UNCONFIRMED
               + "ask "
               + members(loss.toAsk())
               + " with 'registrar status', since a member without a vote cannot be sure. "
@@ -45,7 +45,7 @@ final class LossAdvice {
               + " Only if that is confirmed, bring"
               + waysOut(loss);
       case STRANGERS_UNHEARD ->
-          LostDisks.DOUBT
+          LostDiskWords.DOUBT
               + "start or reconnect "
               + members(loss.toAsk())
               + ", which "
@@ -55,7 +55,7 @@ final class LossAdvice {
               + " If a listed member is gone for good, restart the masters without it in that"
               + " list, and they will say what to do";
       case EVERY_LOG_LOST ->
-          LostDisks.ADVICE
+          LostDiskWords.ADVICE
               + "there was a log, but none of "
               + members(loss.voters())
               + " has it now. "
