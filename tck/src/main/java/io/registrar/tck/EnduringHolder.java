@@ -8,7 +8,6 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.OutcomeRules.Outcome;
-import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +39,6 @@ final class EnduringHolder {
     this.timeout = timeout;
     this.outcomes = outcomes;
     this.listener = listener;
-  }
-
-  /** Tries one batch after the other until so many were acknowledged, or the time has passed. */
-  void commitUntilAcknowledged(int count, Duration longest) throws StorageException {
-    Deadline end = Deadline.after(longest);
-    for (int left = count; left > 0 && !end.hasPassed(); ) {
-      left -= commitNext() == Outcome.COMMITTED ? 1 : 0;
-    }
   }
 
   /** Tries a new batch, whatever the outcome of the previous one. */

@@ -96,10 +96,8 @@ final class World {
   }
 
   private ReplicaConfig config(MemberId id, SortedSet<MemberId> members) {
-    return ReplicaConfig.of(id, members)
-        .withTiming(TIMING)
-        .withVersion(old.contains(id) ? ProtocolVersion.V1 : ProtocolVersion.NEWEST)
-        .withBounds(new Bounds(4096, 16, 512, 4, 1024));
+    ProtocolVersion version = old.contains(id) ? ProtocolVersion.V1 : ProtocolVersion.NEWEST;
+    return new ReplicaConfig(id, members, TIMING, new Bounds(4096, 16, 512, 4, 1024), version);
   }
 
   void tick(MemberId id, int times) {

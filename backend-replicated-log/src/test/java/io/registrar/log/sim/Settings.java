@@ -100,8 +100,8 @@ final class Settings {
     boolean old =
         Math.floorMod(RandomStream.mix(oldVersionsPerMille, config.self().value(), 1, 1), 1_000)
             < oldVersionsPerMille;
-    ReplicaConfig bounded = config.withBounds(bounds).withTiming(timing);
-    return old ? bounded.withVersion(ProtocolVersion.V1) : bounded;
+    ProtocolVersion version = old ? ProtocolVersion.V1 : config.version();
+    return new ReplicaConfig(config.self(), config.members(), timing, bounds, version);
   }
 
   /**

@@ -40,10 +40,6 @@ public record NetworkOptions(
     return new NetworkOptions(self, listen, changed, limits, timing, spelling);
   }
 
-  public NetworkOptions withLimits(NetworkLimits changed) {
-    return new NetworkOptions(self, listen, security, changed, timing, spelling);
-  }
-
   public NetworkOptions withTiming(NetworkTiming changed) {
     return new NetworkOptions(self, listen, security, limits, changed, spelling);
   }

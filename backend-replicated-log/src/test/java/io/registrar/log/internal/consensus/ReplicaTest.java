@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.log.internal.consensus.message.ProtocolVersion;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Start;
@@ -23,6 +24,7 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Phase;
 import io.registrar.log.paxos.Position;
+import io.registrar.log.paxos.Timing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -154,8 +156,12 @@ class ReplicaTest {
   @Test
   void anEntryOverTheLimitAndARequestTooManyAreRefused() {
     ReplicaConfig config =
-        ReplicaConfig.of(ONE, new TreeSet<>(List.of(ONE, TWO)))
-            .withBounds(new Bounds(256, 2, 256, 1, 256));
+        new ReplicaConfig(
+            ONE,
+            new TreeSet<>(List.of(ONE, TWO)),
+            Timing.DEFAULT,
+            new Bounds(256, 2, 256, 1, 256),
+            ProtocolVersion.NEWEST);
     List<DurableRecord> disk = new ArrayList<>();
     Replica replica = Replica.restore(config, List.of(), Damage.none(), entropy());
     settle(replica, new Input.Start(), disk);

@@ -2,6 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import static io.registrar.log.internal.runtime.SyncRules.require;
 
+import io.registrar.log.internal.consensus.message.ProtocolVersion;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.step.Bounds;
 import io.registrar.log.internal.consensus.step.Input;
@@ -81,7 +82,7 @@ final class SyncHistory {
     replicas.put(
         id,
         new DrivenReplica(
-            ReplicaConfig.of(id, members).withBounds(bounds).withTiming(BRISK),
+            new ReplicaConfig(id, members, BRISK, bounds, ProtocolVersion.NEWEST),
             Optional.ofNullable(replicas.get(id)),
             random,
             rules,

@@ -30,7 +30,7 @@ class NetworkPartitionTest {
             Duration.ofMillis(200));
     NetworkLimits limits = new NetworkLimits(2 * MEBIBYTE, 4 * MEBIBYTE, 100, 64, 32);
     return TestPeer.start(
-        options(id, 0).withTiming(timing).withLimits(limits), Optional.of(TestPeer.OURS));
+        TestPeer.limited(options(id, 0).withTiming(timing), limits), Optional.of(TestPeer.OURS));
   }
 
   @Test

@@ -49,7 +49,6 @@ class PlainTransportTest {
     NetworkOptions options =
         TestPeer.options(1, 0)
             .withSecurity(tls)
-            .withLimits(NetworkLimits.DEFAULT)
             .withTiming(NetworkTiming.DEFAULT)
             .withSpelling(NetworkOptions.FLAGS);
 

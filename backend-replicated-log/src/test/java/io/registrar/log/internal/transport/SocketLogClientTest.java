@@ -36,7 +36,7 @@ class SocketLogClientTest {
       throws IOException {
     SocketPeerNetwork network =
         new SocketPeerNetwork(
-            TestPeer.options(1, 0).withLimits(limits),
+            TestPeer.limited(TestPeer.options(1, 0), limits),
             () -> new PeerIdentity(new Member(SELF, new Incarnation(1)), Optional.empty()));
     network.serve(requests);
     network.start((from, frame) -> {});

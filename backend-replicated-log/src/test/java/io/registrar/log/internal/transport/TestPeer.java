@@ -58,6 +58,11 @@ final class TestPeer implements AutoCloseable {
     return NetworkOptions.of(new MemberId(id), loopback(port)).withTiming(QUICK);
   }
 
+  static NetworkOptions limited(NetworkOptions all, NetworkLimits limits) {
+    return new NetworkOptions(
+        all.self(), all.listen(), all.security(), limits, all.timing(), all.spelling());
+  }
+
   static TestPeer start(int id) throws IOException {
     return start(options(id, 0), Optional.of(OURS));
   }

@@ -1,5 +1,6 @@
 package io.registrar.log.sim.endurance;
 
+import io.registrar.log.internal.consensus.message.ProtocolVersion;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.node.Pace;
@@ -35,7 +36,8 @@ final class Cluster {
     }
     for (MemberId id : ids) {
       ReplicaConfig config =
-          ReplicaConfig.of(id, ids).withTiming(Pace.DEFAULT.timing()).withBounds(Conditions.BOUNDS);
+          new ReplicaConfig(
+              id, ids, Pace.DEFAULT.timing(), Conditions.BOUNDS, ProtocolVersion.NEWEST);
       machines.add(
           new Machine(this, id.value() - 1, config, RandomStream.of(seed, "machine " + id)));
     }

@@ -63,13 +63,4 @@ public record ReplicaConfig(
   public ReplicaConfig withTiming(Timing changed) {
     return new ReplicaConfig(self, members, changed, bounds, version);
   }
-
-  public ReplicaConfig withBounds(Bounds changed) {
-    return new ReplicaConfig(self, members, timing, changed, version);
-  }
-
-  /** A copy that supports this protocol version and the previous one. */
-  public ReplicaConfig withVersion(ProtocolVersion newest) {
-    return new ReplicaConfig(self, members, timing, bounds, newest);
-  }
 }
