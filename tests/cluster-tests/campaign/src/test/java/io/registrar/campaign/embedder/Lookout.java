@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
 
 /** Sees the moments for which the product has no callback, in its log and in its threads. */
 final class Lookout extends AppenderBase<ILoggingEvent> {
-  static final String ELECTED = "{} was elected";
-  static final String TRUNCATED = "truncated the log below position {}";
-  static final String SNAPSHOT_THREAD = "log-snapshots";
-  static final String SNAPSHOT_METHOD = "compact";
+  private static final String ELECTED = "{} was elected";
+  private static final String TRUNCATED = "truncated the log below position {}";
+  private static final String SNAPSHOT_THREAD = "log-snapshots";
+  private static final String SNAPSHOT_METHOD = "compact";
 
   private static final Map<String, Moment> LINES =
       Map.of(
