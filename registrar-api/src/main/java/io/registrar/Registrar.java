@@ -169,7 +169,7 @@ public final class Registrar implements AutoCloseable {
     return applyAndWait(operation, Principal.MASTER);
   }
 
-  @SuppressWarnings("unchecked") // built-in operations implement both interfaces with one R
+  @SuppressWarnings("unchecked") // the admin port's repairs implement both interfaces with one R
   private static <R> DraftOperation<R> drafting(Operation<R> operation) {
     if (operation instanceof DraftOperation<?> ours) {
       return (DraftOperation<R>) ours;

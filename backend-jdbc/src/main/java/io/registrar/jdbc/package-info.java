@@ -6,6 +6,7 @@
  * those in doubt, {@code Primary} every connection, and {@code ServerIdentityGuard} which servers
  * may be used.
  *
- * <p>Internal, except for {@link io.registrar.jdbc.JdbcStorageProvider}.
+ * <p>Internal, except for {@link io.registrar.jdbc.JdbcStorageProvider} and {@link
+ * io.registrar.jdbc.JdbcLogin}.
  */
 package io.registrar.jdbc;

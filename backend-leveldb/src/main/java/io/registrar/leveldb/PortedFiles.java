@@ -20,7 +20,10 @@ import org.iq80.leveldb.DB;
  * public because the port calls them from its own packages.
  */
 final class PortedFiles {
-  /** The files of the constructor that this thread runs, latest first, so the lock is the last. */
+  /**
+   * The files that the port's constructor has opened so far on this thread, newest first. They are
+   * closed in that order, so the lock file, which the port opens first, is released last.
+   */
   private static final ThreadLocal<Deque<Closeable>> OPENED = new ThreadLocal<>();
 
   private PortedFiles() {}

@@ -87,7 +87,14 @@ final class TableBlocks {
         || size < 4
         || from > file.length
         || size > file.length - FOOTER - TRAILER - from) {
-      throw new MalformedException("a block of " + size + " bytes at " + from);
+      throw new MalformedException(
+          "a block of "
+              + size
+              + " bytes at "
+              + from
+              + " that is too short or does not fit into the file of "
+              + file.length
+              + " bytes");
     }
     return new Block((int) from, (int) size);
   }

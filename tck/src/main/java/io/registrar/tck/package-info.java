@@ -7,6 +7,7 @@
  * The faults themselves are in {@code io.registrar.tck.fault}, for the tests of any module.
  *
  * <p>Internal, except for {@link io.registrar.tck.StorageTck}, {@link
- * io.registrar.tck.StorageTarget} and {@link io.registrar.tck.Faults}.
+ * io.registrar.tck.StorageTarget}, {@link io.registrar.tck.Faults} and {@link
+ * io.registrar.tck.ElectionCellTck}.
  */
 package io.registrar.tck;

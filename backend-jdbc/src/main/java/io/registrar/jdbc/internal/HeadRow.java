@@ -32,7 +32,8 @@ public record HeadRow(
   /** As {@link #of}, but fails unless the column {@code durable} is true. */
   public static HeadRow durable(ResultSet row) throws SQLException {
     if (!row.getBoolean("durable")) {
-      throw new SQLException("the wait for the last commit to become durable was ended");
+      throw new SQLException(
+          "the database server ended the wait for the last commit to become durable, as a timeout or a KILL QUERY does; try again, and check the server's disk and replicas if this recurs");
     }
     return of(row);
   }

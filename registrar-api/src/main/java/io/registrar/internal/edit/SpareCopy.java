@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The copy that stays set aside when a repair stores a value that expiry is about to remove.
+ * A repair may store a value that is so old that expiry will soon remove it. The repair then also
+ * keeps a spare copy of that value, so that the value is not lost.
  *
- * <p>It has the kind of all that is set aside, which every release hides along with private kinds.
- * Its id has {@code ~} in place of {@code #}, to tell it from a value that waits to be taken back.
+ * <p>The copy has the same kind as the records that are {@linkplain SetAside set aside}, because
+ * every release hides that kind wherever it hides private kinds. The copy's id has {@code ~} in
+ * place of {@code #}, which tells it from a record that is set aside and waits to be taken back.
  */
 public final class SpareCopy {
   /** Time for whoever made the repair to see its result, and to renew the record. */

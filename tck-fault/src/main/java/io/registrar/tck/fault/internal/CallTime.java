@@ -21,8 +21,9 @@ public record CallTime(String call, Duration limit, Duration took, Duration stoo
   }
 
   /**
-   * Whether load cannot have made the call so late. A crowded machine slows work down without
-   * stopping the probe, which only sleeps; the call without the fault shows by how much.
+   * Whether the call was later than a busy machine can explain. The probe shows only the time in
+   * which this process did not run at all. A busy machine also makes running code slower, and the
+   * time of the same call without the fault measures that.
    *
    * @param withoutFault how long the same call took without the fault, just afterwards
    */

@@ -50,7 +50,10 @@ public final class Acceptor {
    */
   private @Nullable Position votesAfter;
 
-  /** The last promise sent, if its entry takes a thin link a tick or more; otherwise null. */
+  /**
+   * The last promise sent, if its entry is so large that a slow link needs a tick to carry it;
+   * otherwise null.
+   */
   private Message.@Nullable Promise lastPromise;
 
   /** The tick before which {@link #lastPromise} is not repeated (rule 5). */

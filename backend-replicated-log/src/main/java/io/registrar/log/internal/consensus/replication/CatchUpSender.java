@@ -40,7 +40,8 @@ public final class CatchUpSender {
   private static final int MAX_TRANSFERS = 32;
 
   /**
-   * The part of {@link Timing#feedSilence} for which a healthy peer may well delay a truncation.
+   * A healthy peer may delay a truncation for {@link Timing#feedSilence} divided by this number. A
+   * peer that delays it for longer counts as holding the log back.
    */
   private static final int USUAL_WAIT_DIVISOR = 6;
 
