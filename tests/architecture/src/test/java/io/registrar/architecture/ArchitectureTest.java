@@ -355,14 +355,14 @@ class ArchitectureTest {
         .allMatch(name -> classes.containPackage("io.registrar." + name));
   }
 
-  /** Class names are unique, except for the two {@code Deadline} classes, both public API. */
+  /** Class names are unique, except for those of public API and of shells for released jars. */
   @ArchTest
   static void classNamesAreUnique(JavaClasses classes) {
     assertThat(
             classes.stream()
                 .filter(JavaClass::isTopLevelClass)
                 .map(JavaClass::getSimpleName)
-                .filter(name -> !Set.of("package-info", "Main", "Deadline").contains(name)))
+                .filter(name -> !Set.of("package-info", "Main", "Deadline", "TopPackage", "LeadingRegistrar").contains(name)))
         .doesNotHaveDuplicates();
   }
 }
