@@ -362,7 +362,15 @@ class ArchitectureTest {
             classes.stream()
                 .filter(JavaClass::isTopLevelClass)
                 .map(JavaClass::getSimpleName)
-                .filter(name -> !Set.of("package-info", "Main", "Deadline", "TopPackage", "LeadingRegistrar").contains(name)))
+                .filter(
+                    name ->
+                        !Set.of(
+                                "package-info",
+                                "Main",
+                                "Deadline",
+                                "TopPackage",
+                                "LeadingRegistrar")
+                            .contains(name)))
         .doesNotHaveDuplicates();
   }
 }
