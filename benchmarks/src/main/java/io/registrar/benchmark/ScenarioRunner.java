@@ -32,6 +32,8 @@ final class ScenarioRunner {
   /** Begins the name of any scenario that is to run on a slow disk. */
   private static final String SLOW = "slow-";
 
+  private static final int CHART_SYSTEMS = 4;
+
   private final BenchmarkOptions options;
   private final List<String> arguments;
   private final Map<String, Double> figures = new ConcurrentHashMap<>();
@@ -134,8 +136,7 @@ final class ScenarioRunner {
               .redirectErrorStream(true)
               .redirectOutput(Trial.checkout().resolve(log).toFile())
               .start();
-      long rounds = options.compares() ? options.rounds : 1;
-      long limit = rounds * options.timeoutSeconds + (long) options.diskSeconds;
+      long limit = parts(scenario) * options.timeoutSeconds + (long) options.diskSeconds;
       if (!process.waitFor(limit, TimeUnit.SECONDS)) {
         throw new IOException("timed out after " + limit + " s; see " + log);
       }
@@ -156,6 +157,14 @@ final class ScenarioRunner {
       }
       FileTree.delete(directory);
     }
+  }
+
+  /** The time limit holds for each round of a comparison, and for each system of the chart. */
+  private long parts(String scenario) {
+    if (options.compares()) {
+      return options.rounds;
+    }
+    return plain(scenario).equals("turns") ? CHART_SYSTEMS : 1;
   }
 
   private static String log(String scenario) {

@@ -35,6 +35,10 @@ public final class Comparison {
         possible.stream()
             .filter(row -> options.names.isEmpty() || options.names.contains(row.label()))
             .toList();
+    // A master closes the agents' connections if they wait much longer for their turn.
+    if (rows.contains(Row.HTTP) && options.turnSeconds > 10) {
+      throw new IllegalArgumentException("--turn_seconds must be at most 10 for the row 'http'");
+    }
     if (againstEtcd() && options.slowSync) {
       throw new IllegalArgumentException("--slow_sync would delay Registrar's syncs, not etcd's");
     }

@@ -62,7 +62,8 @@ public record Row(String label, String system, int warmUps) {
             options.rounds,
             options.blocks,
             options.turnSeconds,
-            warmUps * options.warmUpSeconds)
+            warmUps * options.warmUpSeconds,
+            0)
         .run(trial, List.of(new Build(Trial.checkout()).side(THIS, system), other));
   }
 }

@@ -67,7 +67,9 @@ public final class BenchmarkOptions {
               + " unless given; the large one has ten times as many.")
   public int records = 100_000;
 
-  @Option(names = "--seconds", description = "Duration of one measurement.")
+  @Option(
+      names = "--seconds",
+      description = "Duration of one measurement; a turn of the chart is three times as long.")
   public double seconds = 4;
 
   @Option(
@@ -106,7 +108,8 @@ public final class BenchmarkOptions {
   @Option(
       names = "--timeout_seconds",
       description =
-          "Limit for one scenario, or for one round of a comparison, on top of --disk_seconds.")
+          "Limit for one scenario, one round of a comparison or one system of the chart, on top"
+              + " of --disk_seconds.")
   public int timeoutSeconds = 600;
 
   @Option(names = "--directory", description = "A directory on the disk to measure.")
@@ -125,9 +128,8 @@ public final class BenchmarkOptions {
     if (rounds < 1 || blocks < 1) {
       throw new IllegalArgumentException("--rounds and --blocks must be positive");
     }
-    // A master closes the agents' connections if they wait much longer for their turn.
-    if (!(turnSeconds >= 0.05 && turnSeconds <= 10)) {
-      throw new IllegalArgumentException("--turn_seconds must be from 0.05 to 10");
+    if (!(turnSeconds >= 0.05 && turnSeconds <= 60)) {
+      throw new IllegalArgumentException("--turn_seconds must be from 0.05 to 60");
     }
     if (!(warmUpSeconds >= 0)) {
       throw new IllegalArgumentException("--warm_up_seconds must be at least 0");

@@ -1,6 +1,9 @@
 package io.registrar.benchmark.harness;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +42,7 @@ public final class ProcFiles {
   /** The processor time of a process and of all that it has started, the ended ones included. */
   public static double processorSecondsOfTree(ProcessHandle root) throws IOException {
     long ticks = 0;
-    for (ProcessHandle process : Stream.concat(Stream.of(root), root.descendants()).toList()) {
+    for (ProcessHandle process : tree(root)) {
       try {
         ticks += processorTicks(lines(process.pid() + "/stat").get(0));
       } catch (IOException e) {
@@ -51,11 +54,45 @@ public final class ProcFiles {
     return ticks / TICKS_A_SECOND;
   }
 
-  /** Adds utime, stime, cutime and cstime. The name before them may hold any character. */
+  /** The processor time of the JIT compilers' threads in a process and all that it has started. */
+  public static double compilerSecondsOfTree(ProcessHandle root) throws IOException {
+    long ticks = 0;
+    for (ProcessHandle process : tree(root)) {
+      Path threads = Path.of("/proc", process.pid() + "/task");
+      try (DirectoryStream<Path> each = Files.newDirectoryStream(threads)) {
+        for (Path thread : each) {
+          try {
+            ticks += compilerTicks(Files.readString(thread.resolve("stat"), ISO_8859_1));
+          } catch (IOException e) {
+            if (Files.exists(thread)) {
+              throw e;
+            }
+          }
+        }
+      }
+    }
+    return ticks / TICKS_A_SECOND;
+  }
+
+  private static List<ProcessHandle> tree(ProcessHandle root) {
+    return Stream.concat(Stream.of(root), root.descendants()).toList();
+  }
+
+  /** Adds utime, stime, cutime and cstime. */
   static long processorTicks(String stat) {
+    return ticks(stat, 4);
+  }
+
+  /** Adds utime and stime if the thread is a compiler's. Linux cuts its name at 15 bytes. */
+  static long compilerTicks(String stat) {
+    return stat.contains(" CompilerThre) ") ? ticks(stat, 2) : 0;
+  }
+
+  /** The name before the times may hold any character. */
+  private static long ticks(String stat, int times) {
     return Stream.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "))
         .skip(11)
-        .limit(4)
+        .limit(times)
         .mapToLong(Long::parseLong)
         .sum();
   }

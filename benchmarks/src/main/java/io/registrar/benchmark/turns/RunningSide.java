@@ -79,6 +79,10 @@ record RunningSide(Side side, Path directory, Subprocess callers) {
     return used;
   }
 
+  double compilerSeconds() throws IOException {
+    return ProcFiles.compilerSecondsOfTree(callers.process().toHandle());
+  }
+
   private double processorSeconds() throws IOException {
     return ProcFiles.processorSecondsOfTree(callers.process().toHandle());
   }

@@ -20,6 +20,7 @@ import java.util.Map;
  *     memory for life, so more turns of the same processes do not average that out.
  * @param blocks in each round, for each number of callers
  * @param warmUpSeconds of each side, in each round
+ * @param settleSeconds how much longer a side may warm up, until its JIT compilers rest
  */
 public record Turns(
     List<Integer> callers,
@@ -27,8 +28,12 @@ public record Turns(
     int rounds,
     int blocks,
     double turnSeconds,
-    double warmUpSeconds) {
+    double warmUpSeconds,
+    double settleSeconds) {
   private static final double WARM_UP_TURN_SECONDS = 2;
+
+  /** The share of one processor below which all compilers of a side count as resting. */
+  private static final double RESTING_SHARE = 0.05;
 
   /** Reports the figures of {@link Tally}, each as {@code SIDE-FIGURE} and its callers. */
   public void run(Trial trial, List<Side> sides) throws IOException, InterruptedException {
@@ -37,6 +42,9 @@ public record Turns(
       Path directory = trial.directory().resolve("round-" + round);
       List<RunningSide> running = start(sides, round, directory, trial.options().roundTripMillis);
       warmUp(running, round);
+      for (RunningSide side : running) {
+        settle(side);
+      }
       for (int count : callers) {
         taken.computeIfAbsent(count, it -> new ArrayList<>()).addAll(take(running, round, count));
       }
@@ -78,11 +86,30 @@ public record Turns(
     }
   }
 
+  private void settle(RunningSide running) throws IOException, InterruptedException {
+    double pass = WARM_UP_TURN_SECONDS * callers.size();
+    for (double spent = pass; spent <= settleSeconds; spent += pass) {
+      double before = running.compilerSeconds();
+      for (int count : callers) {
+        running.take(count, WARM_UP_TURN_SECONDS);
+      }
+      double share = (running.compilerSeconds() - before) / pass;
+      System.err.printf(
+          Locale.ROOT,
+          "warm-up, %s: the compilers take %.2f of a processor%n",
+          running.side().name(),
+          share);
+      if (share < RESTING_SHARE) {
+        return;
+      }
+    }
+  }
+
   private List<Block> take(List<RunningSide> running, int round, int count)
       throws IOException, InterruptedException {
     // Not counted: connections open, and batches find their size.
     for (int side : Block.order(running.size(), round)) {
-      running.get(side).take(count, turnSeconds / 2);
+      running.get(side).take(count, Math.min(turnSeconds / 2, WARM_UP_TURN_SECONDS));
     }
     List<Block> taken = new ArrayList<>();
     for (int i = 0; i < blocks; i++) {

@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** The entry point of the process of a peer's scenario, or of its side in a comparison. */
 public final class PeerScenarios {
-  private static final int CHART_BLOCKS = 3;
+  private static final int CHART_BLOCKS = 2;
 
   private PeerScenarios() {}
 
@@ -35,7 +35,9 @@ public final class PeerScenarios {
         arguments);
   }
 
-  /** Long turns, because the chart's registry is large and its snapshots are far apart. */
+  /**
+   * A turn must be longer than the time between two snapshots, or its rate does not pay for them.
+   */
   private static void chart(Trial trial) throws Exception {
     BenchmarkOptions options = trial.options();
     List<Side> sides = new ArrayList<>();
@@ -49,7 +51,8 @@ public final class PeerScenarios {
       }
     }
     double warmUp = 2 * options.warmUpSeconds;
-    new Turns(List.of(64, 1000), options.records, 1, CHART_BLOCKS, options.seconds, warmUp)
+    double turn = 3 * options.seconds;
+    new Turns(List.of(64, 1000), options.records, 1, CHART_BLOCKS, turn, warmUp, 8 * warmUp)
         .run(trial, sides);
   }
 
