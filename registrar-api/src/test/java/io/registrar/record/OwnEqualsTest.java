@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.annotation.JsonBackReference;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.registrar.CapturedLog;
@@ -17,6 +18,7 @@ import io.registrar.record.EqualsTypes.Typed;
 import java.sql.Timestamp;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -100,6 +102,39 @@ class OwnEqualsTest {
     }
   }
 
+  static final class Defaulting extends ById {
+    private int port;
+    private String secret = "";
+
+    public int getPort() {
+      return port == 0 ? 80 : port;
+    }
+
+    public String getSecret() {
+      return "*".repeat(secret.length());
+    }
+  }
+
+  /** Stands for a list whose classes are in an optional jar, or that loads itself when used. */
+  static final class Untouchable extends AbstractList<String> {
+    int touched;
+
+    @Override
+    public String get(int index) {
+      throw new IndexOutOfBoundsException(index);
+    }
+
+    @Override
+    public int size() {
+      touched++;
+      throw new NoClassDefFoundError("optional/Tracer");
+    }
+  }
+
+  static final class Ignoring extends ById {
+    @JsonIgnore public Untouchable lazy = new Untouchable();
+  }
+
   record Named(Name name) {}
 
   record Dated(Date at) {}
@@ -168,6 +203,27 @@ class OwnEqualsTest {
 
     assertThat(records.with(type(Healthy.class), value)).isSameAs(records);
     assertThat(log.lines()).isEmpty();
+  }
+
+  @Test
+  void aGetterMaySupplyADefaultButNotHideAValue() {
+    Defaulting value = new Defaulting();
+    put(Defaulting.class, value);
+    assertThat(log.lines()).isEmpty();
+
+    value.secret = "word";
+    put(Defaulting.class, value);
+    assertThat(log.lines()).singleElement().asString().contains("'secret'");
+  }
+
+  @Test
+  void anIgnoredFieldIsNotTouchedByANewValueAndFailsNoPut() {
+    Ignoring value = new Ignoring();
+    Records records = put(Ignoring.class, value);
+    assertThat(value.lazy.touched).isZero();
+
+    assertThat(records.with(type(Ignoring.class), new Ignoring())).isSameAs(records);
+    assertThat(log.lines()).noneMatch(line -> line.startsWith("WARN"));
   }
 
   @Test

@@ -7,10 +7,16 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,6 +52,17 @@ class VariantFieldsTest {
 
   record Deduced(Side side) {}
 
+  static final class AsBytes extends JsonSerializer<String> {
+    @Override
+    public void serialize(String text, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      byte[] bytes = text.getBytes(UTF_8);
+      json.writeUTF8String(bytes, 0, bytes.length);
+    }
+  }
+
+  record Raw(@JsonSerialize(using = AsBytes.class) String text) {}
+
   record Place<V>(Class<V> of, Function<Phase, V> holding) {
     String rewritten(Phase next) {
       JsonCodec<V> codec = JsonCodec.of(of);
@@ -69,6 +86,15 @@ class VariantFieldsTest {
 
   private static Side side(Phase phase) {
     return phase instanceof Held held ? new Left(held.by(), 1) : new Right("ann", 1);
+  }
+
+  @Test
+  void itIsKeptBesideASerializerThatWritesBytes() {
+    byte[] stored = "{\"text\":\"old\",\"extra\":1}".getBytes(UTF_8);
+
+    assertThat(JsonCodec.of(Raw.class).encode(new Raw("new"), stored))
+        .asString(UTF_8)
+        .contains("\"text\":\"new\"", "\"extra\":1");
   }
 
   @ParameterizedTest

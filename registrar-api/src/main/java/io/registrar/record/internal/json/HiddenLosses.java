@@ -120,7 +120,7 @@ final class HiddenLosses extends FieldWalk {
 
   @Override
   void field(Slot slot, Object put, Object back, OwnEquals cover) {
-    if (slot.role() == Role.ANNOTATED || slot.role() == Role.CACHE) {
+    if (slot.isExempt()) {
       return;
     }
     Object before = slot.in(put);
@@ -131,6 +131,9 @@ final class HiddenLosses extends FieldWalk {
     boolean unset = Objects.equals(after, slot.unset());
     if (unset ? !holdsValue(slot, before) : slot.role() == Role.CONSTANT) {
       return; // omitted by @JsonInclude; or set anew by the constructor, as a time of loading is
+    }
+    if (Objects.equals(before, slot.unset()) && slot.hasGetterThatAgrees(put, back)) {
+      return; // nothing was put, and the getter supplies a default
     }
     MeantFields.Meant meant = slot.meant();
     if (meant != null && (unset || after instanceof AtomicReference)) { // as Lombok's lazy getter

@@ -24,6 +24,8 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.Writer;
 import java.time.OffsetDateTime;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +70,13 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
     return GARBLES_BYTES
         ? writer.writeValueAsString(value).getBytes(UTF_8)
         : writer.writeValueAsBytes(value);
+  }
+
+  /** A generator of the kind that {@link #write} uses, since a serializer may need that kind. */
+  static JsonGenerator discarding(ObjectWriter writer) throws IOException {
+    return GARBLES_BYTES
+        ? writer.createGenerator(Writer.nullWriter())
+        : writer.createGenerator(OutputStream.nullOutputStream());
   }
 
   private static boolean garblesBytes() {

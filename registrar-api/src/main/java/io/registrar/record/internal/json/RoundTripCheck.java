@@ -39,7 +39,7 @@ public final class RoundTripCheck {
       boolean whole =
           value.equals(decoded)
               && (inspected().isTransparent
-                  || SameFields.certainly(value, decoded, JsonMapping.USUAL.shapes())
+                  || SameFields.afterRoundTrip(value, decoded, JsonMapping.USUAL.shapes())
                   || HiddenLosses.between(value, decoded, new Differences(JsonMapping.USUAL))
                       .isEmpty());
       return whole ? decoded : null;
@@ -66,7 +66,7 @@ public final class RoundTripCheck {
     Differences differences = new Differences(mapping);
     Differences.Lost lost = differences.find("", value, back);
     if (!TransparentTypes.contain(value.getClass())
-        && !SameFields.certainly(value, back, mapping.shapes())) {
+        && !SameFields.afterRoundTrip(value, back, mapping.shapes())) {
       HiddenLosses hidden = HiddenLosses.between(value, back, differences);
       Optional<HiddenLosses.Subclass> subclass =
           lost == null ? hidden.toRefuse() : hidden.toBlame();

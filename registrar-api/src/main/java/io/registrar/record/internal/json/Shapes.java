@@ -2,6 +2,7 @@ package io.registrar.record.internal.json;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +38,26 @@ final class Shapes extends ClassValue<Shapes.Shape> {
   /**
    * @param unset null, 0 or false
    * @param meant null unless the field is one of {@link MeantFields}
+   * @param getter null unless the field is written through one
    */
   record Slot(
       Field field,
       Role role,
       boolean isTransparent,
       @Nullable Object unset,
-      MeantFields.@Nullable Meant meant) {
+      MeantFields.@Nullable Meant meant,
+      @Nullable AnnotatedMethod getter) {
+    /** Whether readers cannot expect it back as it was put. */
+    boolean isExempt() {
+      return role == Role.ANNOTATED || role == Role.CACHE;
+    }
+
+    boolean hasGetterThatAgrees(Object one, Object other) {
+      return getter != null
+          && getter.getAnnotated().trySetAccessible()
+          && Objects.deepEquals(getter.getValue(one), getter.getValue(other));
+    }
+
     @Nullable Object in(Object owner) {
       try {
         return field.get(owner);
@@ -79,14 +95,15 @@ final class Shapes extends ClassValue<Shapes.Shape> {
         if (!Modifier.isStatic(field.getModifiers())
             && !field.getName().contains("$")
             && field.trySetAccessible()) {
-          slots.add(slot(type, field, candidates.contains(field), isWritten(field, written)));
+          slots.add(slot(type, field, candidates.contains(field), propertyOf(field, written)));
         }
       }
     }
     return new Shape(OwnEquals.of(type), false, List.copyOf(slots));
   }
 
-  private Slot slot(Class<?> owner, Field field, boolean isCandidate, boolean isWritten) {
+  private Slot slot(
+      Class<?> owner, Field field, boolean isCandidate, Optional<BeanPropertyDefinition> written) {
     MeantFields.Meant known =
         meant.get(owner).stream()
             .filter(it -> it.field().getAnnotated().equals(field))
@@ -95,20 +112,27 @@ final class Shapes extends ClassValue<Shapes.Shape> {
     Role role;
     if (!isCandidate) {
       role = Modifier.isTransient(field.getModifiers()) ? Role.CACHE : Role.ANNOTATED;
-    } else if (isWritten || (known != null && known.exposed())) {
+    } else if (written.isPresent() || (known != null && known.exposed())) {
       role = Role.EXPECTED;
     } else {
       role = known != null ? Role.CONSTANT : Role.CACHE;
     }
     Object unset = Array.get(Array.newInstance(field.getType(), 1), 0);
-    return new Slot(field, role, TransparentTypes.contain(field), unset, known);
+    return new Slot(
+        field,
+        role,
+        TransparentTypes.contain(field),
+        unset,
+        known,
+        written.map(BeanPropertyDefinition::getGetter).orElse(null));
   }
 
   /** A getter may have another name than its field, as {@code getItem} for {@code mItem}. */
-  private static boolean isWritten(Field field, List<BeanPropertyDefinition> written) {
+  private static Optional<BeanPropertyDefinition> propertyOf(
+      Field field, List<BeanPropertyDefinition> written) {
     String name = field.getName().toLowerCase(Locale.ROOT);
     return written.stream()
-        .anyMatch(
+        .filter(
             property ->
                 property.hasField()
                     ? property.getField().getAnnotated().equals(field)
@@ -116,6 +140,7 @@ final class Shapes extends ClassValue<Shapes.Shape> {
                         && name.matches(
                             "(m|_|m_)?"
                                 + Pattern.quote(property.getInternalName().toLowerCase(Locale.ROOT))
-                                + "_?"));
+                                + "_?"))
+        .findAny();
   }
 }

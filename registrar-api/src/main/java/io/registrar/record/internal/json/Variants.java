@@ -8,7 +8,6 @@ import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.IOException;
-import java.io.Writer;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +27,7 @@ final class Variants {
 
   /** Writes the value once more, to learn the subtypes in its tree. */
   void learn(JsonNode tree, @Nullable Object value, ObjectWriter writer) throws IOException {
-    try (JsonGenerator json = new Learning(writer.createGenerator(Writer.nullWriter()), tree)) {
+    try (JsonGenerator json = new Learning(JsonMapping.discarding(writer), tree)) {
       writer.writeValue(json, value);
     }
   }
