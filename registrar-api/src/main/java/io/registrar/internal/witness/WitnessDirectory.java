@@ -4,11 +4,17 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.Witness;
 import io.registrar.disk.internal.DirectoryHandle;
 import io.registrar.disk.internal.OpenedDirectory;
+import io.registrar.internal.Daemons;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +29,9 @@ public final class WitnessDirectory implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(WitnessDirectory.class);
 
+  /** Spent only on a slow disk, where the release then ends in the background. */
+  private static final Duration RELEASE_WAIT = Duration.ofMillis(200);
+
   static {
     BY_PATH.close();
   }
@@ -32,6 +41,9 @@ public final class WitnessDirectory implements AutoCloseable {
 
   @GuardedBy("this")
   private boolean closed;
+
+  /** The lock of those who write the witness; null before the first use. */
+  private volatile @Nullable Lock writers;
 
   /** Opens the witness's directory now, if it exists and is not open yet. */
   public void open(Witness witness) {
@@ -71,7 +83,14 @@ public final class WitnessDirectory implements AutoCloseable {
     }
     // Outside the lock, so that a hung disk does not delay the closing.
     String name = String.valueOf(witness.getFileName());
-    OpenedDirectory fresh = new OpenedDirectory(directoryOf(witness), name::equals);
+    OpenedDirectory fresh;
+    try {
+      fresh = new OpenedDirectory(directoryOf(witness), name::equals);
+    } catch (AccessDeniedException e) { // a relative path needs no rights on the directories above
+      LOG.debug("the witness's directory is used by its path", e);
+      return opened;
+    }
+    writers = WitnessFile.writeLockOf(witness);
     synchronized (this) {
       if (!closed && opened == null) {
         opened = fresh;
@@ -105,13 +124,23 @@ public final class WitnessDirectory implements AutoCloseable {
     release(opened);
   }
 
-  private static void release(@Nullable OpenedDirectory directory) {
+  /** A slow write must still reach its end, and a hung one must not hold up the caller. */
+  private void release(@Nullable OpenedDirectory directory) {
+    Lock lock = writers;
+    if (directory != null && lock != null) {
+      Thread closer = Daemons.start("registrar-witness", () -> closeAfterWrites(directory, lock));
+      Uninterruptibly.join(Deadline.after(RELEASE_WAIT), closer);
+    }
+  }
+
+  private static void closeAfterWrites(OpenedDirectory directory, Lock writers) {
+    writers.lock();
     try {
-      if (directory != null) {
-        directory.close();
-      }
+      directory.close();
     } catch (IOException e) {
       LOG.warn("the witness's directory did not close cleanly", e);
+    } finally {
+      writers.unlock();
     }
   }
 }

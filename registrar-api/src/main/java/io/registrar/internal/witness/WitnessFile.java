@@ -58,9 +58,12 @@ public final class WitnessFile {
     name = String.valueOf(file.getFileName());
     fresh = name + ".new";
     backend = witness.backend();
-    writeLock =
-        WRITE_LOCKS.computeIfAbsent(
-            file.toAbsolutePath().normalize(), any -> new ReentrantLock(true));
+    writeLock = writeLockOf(file);
+  }
+
+  static Lock writeLockOf(Path file) {
+    return WRITE_LOCKS.computeIfAbsent(
+        file.toAbsolutePath().normalize(), any -> new ReentrantLock(true));
   }
 
   public Path file() {
