@@ -37,6 +37,9 @@ public final class MemberVerb extends MasterVerb {
   /** The master tries for two minutes to give a member an address, before it says why it cannot. */
   private static final Duration ADDRESS_TIMEOUT = MasterClient.RESPONSE_TIMEOUT.plusMinutes(2);
 
+  /** For a list that only chooses the words of a result, and must not hold up the change. */
+  private static final Duration WORDING_TIMEOUT = Duration.ofSeconds(3);
+
   /** How the masters of all releases refuse to add a voter, at whichever address. */
   private static final String ALREADY_A_VOTER = " is already a voter";
 
@@ -157,7 +160,7 @@ public final class MemberVerb extends MasterVerb {
       String voter = "member " + id + ALREADY_A_VOTER;
       String address = place.substring(at + 1);
       if (!String.valueOf(refusal.getMessage()).startsWith(voter)
-          || roster().filter(it -> it.votesAt(id, address)).isEmpty()) {
+          || roster(client()).filter(it -> it.votesAt(id, address)).isEmpty()) {
         throw refusal;
       }
       out().println(voter + " at " + address + "; nothing had to be done");
@@ -235,7 +238,7 @@ public final class MemberVerb extends MasterVerb {
           int seconds)
       throws CannotRunException, InterruptedException {
     int member = checked("remove", id, seconds);
-    Optional<Roster> before = roster();
+    Optional<Roster> before = roster(client(WORDING_TIMEOUT));
     // Sent whatever the list says, since without a leader that may be stale.
     change("DELETE", String.valueOf(member), seconds);
     if (before.isEmpty() || before.get().votes(member)) {
@@ -249,8 +252,7 @@ public final class MemberVerb extends MasterVerb {
   }
 
   /** Empty if the list is refused, as it is to a caller who may change members but not read. */
-  private Optional<Roster> roster() throws CannotRunException, InterruptedException {
-    MasterClient client = client();
+  private Optional<Roster> roster(MasterClient client) throws InterruptedException {
     try {
       return Optional.of(
           new Roster(client.ask("GET", "/members", BodyPublishers.noBody()).path("members")));
