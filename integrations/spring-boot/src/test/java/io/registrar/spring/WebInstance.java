@@ -164,6 +164,8 @@ record WebInstance(ConfigurableApplicationContext context) implements AutoClosea
                 "--registrar.storage=replicated_log",
                 "--registrar.work-dir=" + work.resolve("work-" + id),
                 "--registrar.options.log-replica-id=" + id,
+                // The lead must not move because the machine is busy.
+                "--registrar.options.log-election-timeout=4s",
                 "--registrar.options.log-members=" + members));
     all.addAll(List.of(properties));
     if (all.stream().noneMatch(one -> one.startsWith("--server.port="))) {
