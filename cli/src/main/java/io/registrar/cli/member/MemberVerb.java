@@ -251,7 +251,7 @@ public final class MemberVerb extends MasterVerb {
     return ExitStatus.OK.status();
   }
 
-  /** Empty if the list is refused, as it is to a caller who may change members but not read. */
+  /** Empty if the list is late or refused, as it is to a caller who may change but not read. */
   private Optional<Roster> roster(MasterClient client) throws InterruptedException {
     try {
       return Optional.of(
