@@ -89,6 +89,9 @@ final class ProxiedConnection {
       }
       wire.carry(direction, count);
       OptionalInt allowed = valves.apply(direction).admit(count, () -> cut);
+      if (cut) {
+        return false; // the sockets may not be closed yet, and would take what was held back
+      }
       to(direction).getOutputStream().write(buffer, 0, allowed.orElse(count));
       if (allowed.isPresent()) {
         cutAfterDelivery(direction);

@@ -11,8 +11,11 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -146,6 +149,30 @@ class TcpProxyTest {
         Socket reached = server.accept()) {
       send(again, "request");
       assertThat(receive(reached, 7)).isEqualTo("request");
+    }
+  }
+
+  /** The cut of one connection wakes the pumps of the others, which then race with their own. */
+  @RepeatedTest(30)
+  void aCutLosesWhatWasHeldBackOnEveryConnection() throws Exception {
+    proxy.hold(Direction.TO_SERVER);
+    List<Socket> senders = new ArrayList<>();
+    List<Socket> receivers = new ArrayList<>();
+    try {
+      for (int i = 0; i < 30; i++) {
+        senders.add(newClient());
+        receivers.add(server.accept());
+        send(senders.get(i), "request");
+      }
+      proxy.cut();
+      for (Socket receiver : receivers) {
+        assertThat(endOf(receiver)).isEmpty();
+      }
+    } finally {
+      senders.addAll(receivers);
+      for (Socket socket : senders) {
+        socket.close();
+      }
     }
   }
 
