@@ -114,8 +114,7 @@ class AnswerLimitsTest {
     int judged = 0;
     for (ILoggingEvent event : requests.list) {
       Object[] it = event.getArgumentArray();
-      // A stream that is slow to open is left for a snapshot, whose answer is the one reported.
-      if (it.length == 3 && !it[1].toString().startsWith("/watch")) {
+      if (it.length == 3 && isReported(command, it[0].toString(), it[1].toString())) {
         assertThat((Duration) it[2])
             .as("'%s' waits for %s %s", command, it[0], it[1])
             .isGreaterThan(MasterLimits.of(it[0].toString(), URI.create(it[1].toString())));
@@ -123,5 +122,14 @@ class AnswerLimitsTest {
       }
     }
     assertThat(judged).as("requests of '%s'; is it in FORMS? %s", command, said).isPositive();
+  }
+
+  /** Whether the operator gets the answer to this request, or the verb goes on without it. */
+  private static boolean isReported(String command, String method, String path) {
+    // A stream that is slow to open is left for a snapshot, whose answer is the one reported.
+    boolean stream = path.startsWith("/watch");
+    // The list only chooses the words of the result.
+    boolean wording = command.startsWith("member remove") && method.equals("GET");
+    return !stream && !wording;
   }
 }
