@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three instances of release 1.5.0 are replaced by today's and then by 1.5.0's again, one at a time
+ * Three instances of the last release are replaced by today's and then rolled back, one at a time
  * and the leader last, while keyed requests are repeated and records expire. {@code
  * -Dregistrar.release=COMMIT} takes an earlier release instead.
  */
