@@ -18,6 +18,9 @@
     <module.name>io.registrar.tck</module.name>
     <test.jvm.language>${test.language.ofStorages}</test.jvm.language>
     <test.jvms>2</test.jvms>
+    <!-- .ci/run gives this module's slow tests a stage of their own. -->
+    <test.skipKit>false</test.skipKit>
+    <skipTests>${test.skipKit}</skipTests>
   </properties>
 
   <dependencies>

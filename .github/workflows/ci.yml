@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stages: [first-command ordinary oldest, integrations boot-3, slow, campaign, release]
+        stages: [first-command ordinary oldest, integrations boot-3, slow, campaign, kit, release]
     steps:
       - name: Install Java, Maven and git
         run: |
