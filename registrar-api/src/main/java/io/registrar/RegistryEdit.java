@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 
 /**
  * [For embedders] One operation's mutable view of the registry. It includes the changes of earlier
- * operations in the batch and its own changes so far. Not thread-safe, and valid only while the
- * operation runs.
+ * operations in the batch and its own changes so far. It is valid only while the operation runs;
+ * afterwards every change throws {@link IllegalStateException}. Several threads may share it. Each
+ * call is then atomic, but a {@code get} and a later {@code put} are not.
  */
 public final class RegistryEdit {
   private final Draft draft;

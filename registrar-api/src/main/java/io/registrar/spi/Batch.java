@@ -76,7 +76,7 @@ public final class Batch {
         + " bytes";
   }
 
-  /** Collects the changes of one batch. Not thread-safe. */
+  /** Collects the changes of one batch. Thread-safe. */
   public static final class Builder {
     private final Header header;
     private final List<StoredRecord> puts = new ArrayList<>();
@@ -91,7 +91,7 @@ public final class Batch {
     /**
      * @throws IllegalArgumentException if the batch has a change under this key already
      */
-    public Builder put(RecordKey key, byte[] value) {
+    public synchronized Builder put(RecordKey key, byte[] value) {
       StoredRecord put = new StoredRecord(key, value);
       claim(key);
       puts.add(put);
@@ -102,7 +102,7 @@ public final class Batch {
     /**
      * @throws IllegalArgumentException if the batch has a change under this key already
      */
-    public Builder delete(RecordKey key) {
+    public synchronized Builder delete(RecordKey key) {
       claim(key);
       deletes.add(key);
       countedBytes += StoredRecord.countedBytes(key);
@@ -112,7 +112,7 @@ public final class Batch {
     /**
      * @throws IllegalArgumentException if there is neither a put nor a delete
      */
-    public Batch build() {
+    public synchronized Batch build() {
       if (keys.isEmpty()) {
         throw new IllegalArgumentException(
             "a batch must have at least one put or delete; got none");

@@ -58,6 +58,7 @@ sealed interface Submission {
             Objects.requireNonNull(
                 operation.perform(edit),
                 "the operation returned null, so nothing was changed; return a result, such as the record");
+        edit.end(); // another thread's change must come before the verdict, or throw
         verdict =
             edit.isChanged()
                 ? version -> new Outcome.Applied<>(result, version)

@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One run of an operation: the records as it has left them, and its notes for the history. */
+/**
+ * One run of an operation: the records as it has left them, and its notes for the history.
+ *
+ * <p>An operation may share its edit among threads. So all mutable state is guarded by this, and
+ * nothing changes after {@link #end}, when the writer reads the collections without the lock.
+ */
 public final class Draft {
   private static final Logger LOG = LoggerFactory.getLogger(Draft.class);
   public static final int MAX_SUBJECTS_LENGTH = 16 * 1024; // characters in one entry
@@ -35,7 +40,9 @@ public final class Draft {
   private final List<AuditNote> decided = new ArrayList<>();
   private final Tokens firstTokens;
   private Tokens tokens;
-  private Records records;
+
+  /** Volatile, so that a read does not wait for another thread's codec. */
+  private volatile Records records;
 
   /**
    * Maps the key of a record that this operation took back to the key of its spare copy. Null until
@@ -44,7 +51,7 @@ public final class Draft {
   private @Nullable Map<RecordKey, RecordKey> spareCopies;
 
   private boolean forceAudit;
-  private volatile boolean ended;
+  private boolean ended;
   private int level;
   private @Nullable MoveCommit moveCommit;
 
@@ -84,31 +91,38 @@ public final class Draft {
    * Issues a token and forces a commit. The commit proves that this master still leads, and raises
    * the version so that later tokens are higher.
    */
-  public long fencingToken() throws Refusal {
+  public synchronized long fencingToken() throws Refusal {
     requireRunning();
     tokens = tokens.andOneMore(firstTokens);
     forceCommit();
     return tokens.last();
   }
 
-  public Tokens tokens() {
+  public synchronized Tokens tokens() {
     return tokens;
   }
 
   /** Forces a commit even if the operation changes no record. */
-  public void forceCommit() {
+  public synchronized void forceCommit() {
+    requireRunning();
     changed.add(RegistryHeader.NO_RECORD); // a batch must not be empty
   }
 
-  public <V> void put(RecordType<V> type, V value) throws Refusal {
+  public synchronized <V> void put(RecordType<V> type, V value) throws Refusal {
     requireRunning();
     try {
+      RecordKey key = type.keyOf(value);
       Records with = records.with(type, value);
       if (with != records) {
+        if (!key.equals(
+            type.keyOf(value))) { // the batch would lack a record that its digest counts
+          throw new IllegalArgumentException(
+              "its id changed during the put; let no other thread change the value");
+        }
         records = with;
-        changed.add(type.keyOf(value));
+        changed.add(key);
         if (spareCopies != null && SpareCopy.needed(type, value, now).isEmpty()) {
-          dropSpareCopy(type.keyOf(value));
+          dropSpareCopy(key);
         }
       }
     } catch (IllegalArgumentException e) {
@@ -117,7 +131,7 @@ public final class Draft {
     }
   }
 
-  public void remove(RecordType<?> type, String id) throws Refusal {
+  public synchronized void remove(RecordType<?> type, String id) throws Refusal {
     requireRunning();
     try {
       RecordKey key = type.key(id);
@@ -133,7 +147,7 @@ public final class Draft {
   }
 
   /** Stores these very bytes, whatever the record's type makes of them. */
-  public void putStored(StoredRecord stored) {
+  public synchronized void putStored(StoredRecord stored) {
     requireRunning();
     RecordKey key = stored.key();
     // Moving the record onto its own key keeps only its bytes, as if read from storage, so that its
@@ -142,7 +156,7 @@ public final class Draft {
     changed.add(key);
   }
 
-  public <V> void takeBack(RecordType<V> type, String id) throws Refusal {
+  public synchronized <V> void takeBack(RecordType<V> type, String id) throws Refusal {
     requireRunning();
     try {
       RecordKey aside = new RecordKey(SetAside.KIND, id);
@@ -195,7 +209,8 @@ public final class Draft {
     }
   }
 
-  public void audit(String action, RecordType<?> type, Collection<String> ids, String detail) {
+  public synchronized void audit(
+      String action, RecordType<?> type, Collection<String> ids, String detail) {
     requireRunning();
     List<String> subjects = new ArrayList<>();
     int length = 0;
@@ -213,17 +228,23 @@ public final class Draft {
     }
   }
 
-  public void keepNotes() {
+  public synchronized void keepNotes() {
+    requireRunning();
     forceAudit = !notes.isEmpty();
   }
 
-  public void decisions(String action, RecordType<?> type, Collection<String> ids, String detail) {
+  public synchronized void decisions(
+      String action, RecordType<?> type, Collection<String> ids, String detail) {
     int before = notes.size();
     audit(action, type, ids, detail);
     decided.addAll(notes.subList(before, notes.size()));
   }
 
-  public void end() {
+  /** Waits for a change that is under way, and makes all later ones throw. Idempotent. */
+  public synchronized void end() {
+    if (ended) {
+      return;
+    }
     ended = true;
     if (spareCopies != null && !spareCopies.isEmpty()) {
       LOG.warn(
@@ -241,35 +262,35 @@ public final class Draft {
   }
 
   /** The audit notes that are decisions. */
-  public List<AuditNote> decided() {
+  public synchronized List<AuditNote> decided() {
     return decided;
   }
 
   /** Raises the registry's feature level in this operation's commit. */
-  public void raiseLevel(int wanted) {
+  public synchronized void raiseLevel(int wanted) {
     level = wanted;
   }
 
   /** Makes this operation's commit the final one in the current storage. */
-  public void commitMove(MoveCommit where) {
+  public synchronized void commitMove(MoveCommit where) {
     moveCommit = where;
     forceCommit();
   }
 
-  public @Nullable MoveCommit moveCommit() {
+  public synchronized @Nullable MoveCommit moveCommit() {
     return moveCommit;
   }
 
   /** The level to raise the registry to; 0 if it is to stay where it is. */
-  public int level() {
+  public synchronized int level() {
     return level;
   }
 
-  public boolean isChanged() {
+  public synchronized boolean isChanged() {
     return !changed.isEmpty() || forceAudit || level > 0;
   }
 
-  public Set<RecordKey> changed() {
+  public synchronized Set<RecordKey> changed() {
     return changed;
   }
 
@@ -277,7 +298,7 @@ public final class Draft {
     return records;
   }
 
-  public List<AuditNote> notes() {
+  public synchronized List<AuditNote> notes() {
     return notes;
   }
 }
