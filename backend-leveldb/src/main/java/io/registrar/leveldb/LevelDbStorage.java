@@ -67,7 +67,7 @@ public final class LevelDbStorage implements Storage {
     OpenedDirectory opened = StoreDirectory.hold(root, directory);
     try {
       return new LevelDbStorage(
-          root, directory, opened, StoreOpener.open(directory, engine, root.option()));
+          root, directory, opened, StoreOpener.open(directory, opened, engine, root.option()));
     } catch (StorageException | RuntimeException | Error e) {
       release(opened);
       throw e;
@@ -221,6 +221,7 @@ public final class LevelDbStorage implements Storage {
    */
   @Override
   public Optional<Path> deletedFile() {
+    store.checkLock(); // an idle leader would otherwise go on serving old records
     return opened
         .another()
         .or(() -> Optional.of(directory.resolve("CURRENT")).filter(Files::notExists));

@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.disk.internal.LockWatch;
 import io.registrar.leveldb.GuardedDatabase.Changes;
 import io.registrar.leveldb.GuardedDatabase.EngineException;
 import io.registrar.spi.Batch;
@@ -11,6 +12,7 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.ProcessLock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +28,7 @@ final class OpenStore {
 
   private final Path directory;
   private final ProcessLock processLock;
+  private final LockWatch lockWatch;
   private final GuardedDatabase database;
   private final AcknowledgedMark mark;
   private final DiskSpaceGuard diskSpace;
@@ -37,11 +40,13 @@ final class OpenStore {
 
   OpenStore(
       ProcessLock processLock,
+      LockWatch lockWatch,
       GuardedDatabase database,
       AcknowledgedMark mark,
       DiskSpaceGuard diskSpace) {
     this.directory = processLock.store();
     this.processLock = processLock;
+    this.lockWatch = lockWatch;
     this.database = database;
     this.mark = mark;
     this.diskSpace = diskSpace;
@@ -76,6 +81,7 @@ final class OpenStore {
 
   private HeadEntry write(HeadEntry next, long bytes, Changes records)
       throws StorageException, EngineException {
+    checkLock();
     requireHealthy();
     byte[] head = EntryEncoding.seal(EntryEncoding.HEAD_KEY, next.encode());
     requireSpace(() -> diskSpace.requireToWrite(head.length + bytes, database));
@@ -85,6 +91,11 @@ final class OpenStore {
             changes.put(EntryEncoding.HEAD_KEY, head);
             records.fill(changes);
           });
+      // A process that took the lock during the write may have read the store without it.
+      Optional<String> taken = checkLock();
+      if (taken.isPresent()) {
+        throw new EngineException(taken.get(), new IOException(taken.get()));
+      }
       mark.moveTo(next.sequence());
     } catch (EngineException e) {
       throw recordWriteFailure(e);
@@ -108,6 +119,16 @@ final class OpenStore {
       }
       return LevelDbSnapshot.open(this, database);
     }
+  }
+
+  /**
+   * Rejects all further calls if another process has taken the lock, and says why. Reads end too,
+   * because they can make LevelDB compact, and so delete the other's files.
+   */
+  Optional<String> checkLock() {
+    Optional<String> taken = lockWatch.taken();
+    taken.ifPresent(why -> refuse(() -> new UnavailableException(why)));
+    return taken;
   }
 
   Path directory() {
@@ -167,10 +188,10 @@ final class OpenStore {
 
   /** Waits for running calls, then closes everything. Idempotent. */
   void close() {
-    try {
+    try (lockWatch) {
       database.close();
       mark.close();
-    } catch (RuntimeException | InternalError e) {
+    } catch (IOException | RuntimeException | InternalError e) {
       // Acknowledged writes are already durable, so a warning is enough.
       LOG.warn("LevelDB: the store in {} did not close cleanly", directory, e);
     } finally {

@@ -1,6 +1,8 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.LockWatch;
+import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.internal.Causes;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.InUseException;
@@ -29,13 +31,17 @@ record StoreOpener(OpenStore store, HeadEntry head) {
   private static final List<String> LOCKED =
       List.of("IO error: lock ", "Unable to acquire lock on ");
 
-  static StoreOpener open(Path directory, Engines.Engine engine, String pathOption)
+  static StoreOpener open(
+      Path directory, OpenedDirectory held, Engines.Engine engine, String pathOption)
       throws StorageException {
     // Rule 6.3. Taken before any file is read; LevelDB takes its own LOCK later.
-    ProcessLock processLock = ProcessLock.take(directory, directory.resolve("OWNER"), pathOption);
+    Path lockFile = directory.resolve("OWNER");
+    ProcessLock processLock = ProcessLock.take(directory, lockFile, pathOption);
+    // It opens nothing until the first write, so a failed opening need not close it.
+    LockWatch lockWatch = new LockWatch(lockFile, () -> held.another().isPresent());
     boolean opened = false;
     try {
-      StoreOpener opening = open(processLock, engine, pathOption);
+      StoreOpener opening = open(processLock, lockWatch, engine, pathOption);
       opened = true;
       return opening;
     } catch (IOException e) {
@@ -48,7 +54,8 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     }
   }
 
-  private static StoreOpener open(ProcessLock processLock, Engines.Engine engine, String pathOption)
+  private static StoreOpener open(
+      ProcessLock processLock, LockWatch lockWatch, Engines.Engine engine, String pathOption)
       throws IOException, StorageException {
     Path directory = processLock.store();
     LocalizedFileNames.rename(directory);
@@ -65,7 +72,7 @@ record StoreOpener(OpenStore store, HeadEntry head) {
       DurableNames.sync(directory);
       // The mark advances only after the writes that it covers are known to exist.
       mark = AcknowledgedMark.create(directory, check.acknowledged());
-      OpenStore store = new OpenStore(processLock, database, mark, diskSpace);
+      OpenStore store = new OpenStore(processLock, lockWatch, database, mark, diskSpace);
       HeadEntry head = readHead(store, check);
       mark.moveTo(head.sequence());
       opened = true;

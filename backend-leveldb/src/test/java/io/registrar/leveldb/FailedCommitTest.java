@@ -3,6 +3,7 @@ package io.registrar.leveldb;
 import static io.registrar.leveldb.TestStores.SOON;
 import static io.registrar.leveldb.TestStores.put;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.CommitUnknownException;
@@ -58,6 +59,18 @@ class FailedCommitTest {
           .isInstanceOf(UnavailableException.class);
     }
     assertThat(TestStores.contents(work)).isEqualTo(Map.of("a", "1"));
+  }
+
+  @Test
+  void aWriteDuringWhichTheLockIsTakenIsNotAcknowledged() throws Exception {
+    try (Storage storage = open();
+        StorageSession session = TestStores.acquire(storage)) {
+      afterWrite =
+          () -> assertThatCode(() -> TakenLockTest.takeLock(work)).doesNotThrowAnyException();
+      assertThatThrownBy(() -> session.commit(put("a", "1"), SOON))
+          .isInstanceOf(CommitUnknownException.class)
+          .hasMessageContaining("another owner");
+    }
   }
 
   @Test

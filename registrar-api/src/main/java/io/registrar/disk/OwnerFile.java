@@ -139,7 +139,8 @@ public final class OwnerFile implements AutoCloseable {
     } catch (IOException e) {
       return ""; // Windows forbids reading a locked file; the holder's name is optional.
     }
-    return new String(text.array(), 0, text.position(), StandardCharsets.UTF_8).strip();
+    String whole = new String(text.array(), 0, text.position(), StandardCharsets.UTF_8).strip();
+    return whole.replaceFirst("\\ntoken \\w+$", ""); // only a LockWatch needs the token
   }
 
   /**

@@ -2,6 +2,7 @@ package io.registrar.spi.support;
 
 import io.registrar.disk.HeldException;
 import io.registrar.disk.OwnerFile;
+import io.registrar.disk.internal.LockWatch;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
@@ -64,7 +65,8 @@ public final class ProcessLock implements AutoCloseable {
 
   private static String describeThisProcess() {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    return "process " + ProcessHandle.current().pid() + " on " + host() + ", since " + now + "\n";
+    long pid = ProcessHandle.current().pid();
+    return LockWatch.signed("process " + pid + " on " + host() + ", since " + now);
   }
 
   private static String host() {

@@ -267,6 +267,7 @@ public final class LogNode implements Peers, AutoCloseable {
   }
 
   Optional<Path> deletedFile() {
+    loop.endIfLockIsTaken(); // an idle leader would otherwise go on serving old records
     return loop.directory().check().or(store::deletedFile);
   }
 

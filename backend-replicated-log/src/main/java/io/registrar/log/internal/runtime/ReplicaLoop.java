@@ -251,6 +251,20 @@ public final class ReplicaLoop implements AutoCloseable {
     return setup.directory();
   }
 
+  /** Ends the replica if another process has taken its store. May block on the disk. */
+  void endIfLockIsTaken() {
+    try {
+      setup.store().requireOwnLock();
+    } catch (IOException e) {
+      if (!mailbox.isClosed()) {
+        mailbox.put(
+            () -> {
+              throw e;
+            });
+      }
+    }
+  }
+
   /** The replica's counters. */
   public ReplicaMetrics metrics() {
     return driver.metrics();

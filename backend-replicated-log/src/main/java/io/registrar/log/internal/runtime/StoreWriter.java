@@ -187,6 +187,7 @@ final class StoreWriter {
     }
     LogBase base = work.ensemble();
     if (base != null) {
+      store.requireOwnLock();
       // Save the ensemble file last. If a crash left that file beside an empty store, the next
       // start would conclude that the log was lost.
       setup.memory().keep(base.ensemble(), base.membership(), setup.network().addresses());

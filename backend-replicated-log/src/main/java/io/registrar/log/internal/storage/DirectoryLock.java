@@ -2,6 +2,7 @@ package io.registrar.log.internal.storage;
 
 import io.registrar.disk.HeldException;
 import io.registrar.disk.OwnerFile;
+import io.registrar.disk.internal.LockWatch;
 import io.registrar.log.internal.port.StoreInUseException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class DirectoryLock implements AutoCloseable {
    */
   static DirectoryLock take(Path directory) throws IOException {
     try {
-      String self = "process " + ProcessHandle.current().pid();
+      String self = LockWatch.signed("process " + ProcessHandle.current().pid());
       return new DirectoryLock(OwnerFile.take(directory.resolve(NAME), self));
     } catch (HeldException e) {
       throw inUse(directory, e);

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.storage;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.LockWatch;
 import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.disk.internal.OwnerOnly;
 import io.registrar.log.internal.port.IncompatibleStoreException;
@@ -32,11 +33,13 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
   private final Path home;
   private final DirectoryLock lock;
   private final OpenedDirectory current;
+  private final LockWatch lockWatch;
 
   private LockedReplicaDirectory(Path home, DirectoryLock lock) throws IOException {
     this.home = home;
     this.lock = lock;
     this.current = new OpenedDirectory(currentPath(home), name -> true);
+    this.lockWatch = new LockWatch(home.resolve(DirectoryLock.NAME), () -> another().isPresent());
   }
 
   /** Locks a directory, creating it if necessary. */
@@ -110,6 +113,14 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
   }
 
   @Override
+  public void requireOwnLock() throws IOException {
+    Optional<String> taken = lockWatch.taken();
+    if (taken.isPresent()) {
+      throw new IOException(taken.get());
+    }
+  }
+
+  @Override
   public Optional<Directory> lastSetAside() throws IOException {
     return lastSetAside(home).map(number -> new NioDirectory(home.resolve(SET_ASIDE + number)));
   }
@@ -137,7 +148,8 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
 
   @Override
   public void close() throws IOException {
-    try (lock) {
+    try (lock;
+        lockWatch) {
       current.close();
     }
   }

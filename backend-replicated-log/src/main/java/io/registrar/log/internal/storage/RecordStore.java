@@ -71,6 +71,13 @@ public interface RecordStore extends AutoCloseable {
   }
 
   /**
+   * The store makes this check itself before it changes a file, and after a sync. For any thread.
+   *
+   * @throws IOException if another process has taken the directory's lock; all writes then fail
+   */
+  default void requireOwnLock() throws IOException {}
+
+  /**
    * Reads one or more consecutive chosen entries, from {@code from} to at most {@code through}.
    *
    * @param maxBytes the number of bytes after which to stop; one entry is always read

@@ -26,6 +26,9 @@ interface ReplicaDirectory extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** See {@link RecordStore#requireOwnLock}. */
+  default void requireOwnLock() throws IOException {}
+
   /** The path, for messages. */
   Path path();
 

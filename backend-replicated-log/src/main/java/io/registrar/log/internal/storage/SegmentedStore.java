@@ -128,6 +128,7 @@ public final class SegmentedStore implements RecordStore {
   @Override
   public void append(List<DurableRecord> records, Supplier<List<DurableRecord>> checkpoint)
       throws IOException {
+    requireOwnLock();
     guard.write(() -> segments.append(records, checkpoint));
     for (DurableRecord durable : records) {
       ensemble = StoreRecovery.ensembleOf(durable).or(() -> ensemble);
@@ -137,6 +138,13 @@ public final class SegmentedStore implements RecordStore {
   @Override
   public void sync() throws IOException {
     guard.write(segments::sync);
+    // A process that took the lock during the write may have read the log without these records.
+    requireOwnLock();
+  }
+
+  @Override
+  public void requireOwnLock() throws IOException {
+    home.requireOwnLock();
   }
 
   @Override
@@ -169,6 +177,7 @@ public final class SegmentedStore implements RecordStore {
     if (home.another().isPresent()) {
       return false; // its own directory may be deleted, and a failure would end the replica
     }
+    requireOwnLock();
     boolean[] deleted = {false};
     guard.write(() -> deleted[0] = segments.deleteObsoleteSegment());
     return deleted[0];
@@ -179,6 +188,7 @@ public final class SegmentedStore implements RecordStore {
     if (closed) {
       throw new IOException("the log in " + home.path() + " is closed");
     }
+    requireOwnLock();
     segments.close();
     home.setAside();
     damage = Damage.lost(ensemble);

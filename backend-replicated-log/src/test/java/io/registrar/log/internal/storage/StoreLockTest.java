@@ -15,8 +15,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One process at a time has a directory. */
 class StoreLockTest {
@@ -109,6 +112,44 @@ class StoreLockTest {
       first.kill();
     }
     open(home).close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStoreChangesNothingOnceAnotherProcessHasItsLock(boolean deleted) throws Exception {
+    Path lock = home.resolve(DirectoryLock.NAME);
+    try (SegmentedStore store = open(home)) {
+      store.append(SampleRecords.founded(), List::of);
+      if (deleted) {
+        Files.delete(lock);
+      } else {
+        assertThat(Files.readAllBytes(lock)).isNotEmpty(); // as a copy of the directory does
+      }
+      store.sync();
+      try (ChildJvm second = ChildJvm.start(Holder.class, Duration.ofMinutes(2), home.toString())) {
+        second.await("open NONE");
+        for (ThrowingCallable change :
+            List.<ThrowingCallable>of(
+                () -> store.append(SampleRecords.founded(), List::of),
+                store::sync,
+                store::deleteObsoleteSegment,
+                store::setAside)) {
+          assertThatThrownBy(change).hasMessageContaining("another owner (process " + second.pid());
+        }
+      }
+    }
+  }
+
+  @Test
+  void theCheckOfTheLockKeepsItAlsoOnAnInterruptedThread() throws Exception {
+    try (SegmentedStore store = open(home)) {
+      Thread.currentThread().interrupt();
+      store.requireOwnLock();
+      assertThat(Thread.interrupted()).isTrue();
+      try (ChildJvm second = ChildJvm.start(Holder.class, Duration.ofMinutes(2), home.toString())) {
+        assertThat(second.awaitExit()).isNotZero();
+      }
+    }
   }
 
   @Test
