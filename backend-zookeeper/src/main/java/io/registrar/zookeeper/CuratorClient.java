@@ -1,11 +1,15 @@
 package io.registrar.zookeeper;
 
 import io.registrar.internal.Causes;
+import java.io.IOException;
 import java.util.List;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.ACLProvider;
 import org.apache.curator.retry.RetryNTimes;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
 import org.apache.zookeeper.data.ACL;
@@ -24,37 +28,51 @@ final class CuratorClient {
 
   private CuratorClient() {}
 
-  static CuratorFramework of(ConnectionSettings connection, int maxRequestBytes) {
-    return builder(connection, maxRequestBytes).build();
+  static CuratorFramework of(ConnectionSettings connection, ServerChoice servers) {
+    return builder(connection).zookeeperFactory(servers).build();
   }
 
   /** Creates a client for just one of the connection's servers. */
   static CuratorFramework of(
       ConnectionSettings connection, int maxRequestBytes, SingleServerClients server) {
-    return builder(connection, maxRequestBytes).zookeeperFactory(server).build();
-  }
-
-  private static CuratorFrameworkFactory.Builder builder(
-      ConnectionSettings connection, int maxRequestBytes) {
-    int timeoutMillis = (int) Math.min(Integer.MAX_VALUE, connection.sessionTimeout().toMillis());
     CuratorFrameworkFactory.Builder builder =
-        CuratorFrameworkFactory.builder()
-            .connectString(connection.address().servers())
-            .sessionTimeoutMs(timeoutMillis)
-            .connectionTimeoutMs(timeoutMillis)
-            .ensembleTracker(false)
-            .retryPolicy(RECIPE_RETRIES)
-            .aclProvider(new FixedAclProvider(connection.access().list()))
-            .zkClientConfig(clientConfig(connection, maxRequestBytes));
+        builder(connection).zkClientConfig(clientConfig(connection, maxRequestBytes));
     connection
         .credentials()
         .ifPresent(known -> builder.authorization(DigestCredentials.SCHEME, known.bytes()));
-    return builder;
+    return builder.zookeeperFactory(server).build();
+  }
+
+  /** A plain client, whose login precedes all its requests. */
+  static ZooKeeper loggedIn(
+      ConnectionSettings connection,
+      ZKClientConfig config,
+      HostProvider servers,
+      int timeoutMillis,
+      Watcher watcher)
+      throws IOException {
+    String listed = connection.address().servers();
+    ZooKeeper client = new ZooKeeper(listed, timeoutMillis, watcher, false, servers, config);
+    connection
+        .credentials()
+        .ifPresent(known -> client.addAuthInfo(DigestCredentials.SCHEME, known.bytes()));
+    return client;
+  }
+
+  private static CuratorFrameworkFactory.Builder builder(ConnectionSettings connection) {
+    int timeoutMillis = (int) Math.min(Integer.MAX_VALUE, connection.sessionTimeout().toMillis());
+    return CuratorFrameworkFactory.builder()
+        .connectString(connection.address().servers())
+        .sessionTimeoutMs(timeoutMillis)
+        .connectionTimeoutMs(timeoutMillis)
+        .ensembleTracker(false)
+        .retryPolicy(RECIPE_RETRIES)
+        .aclProvider(new FixedAclProvider(connection.access().list()));
   }
 
   // The overload for a Path only calls the one for a File, and clients before 3.9.5 lack it.
   @SuppressWarnings("deprecation")
-  private static ZKClientConfig clientConfig(ConnectionSettings connection, int maxRequestBytes) {
+  static ZKClientConfig clientConfig(ConnectionSettings connection, int maxRequestBytes) {
     ZKClientConfig config = new ZKClientConfig();
     connection
         .clientConfig()

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.apache.curator.CuratorZookeeperClient;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.api.CuratorEvent;
@@ -56,6 +57,9 @@ final class EnsembleClient implements AutoCloseable {
   private final ConnectionProbe probe;
   private volatile boolean loginRefused;
 
+  /** Empty for a client of one given server. */
+  private volatile Optional<ServerChoice> servers = Optional.empty();
+
   EnsembleClient(CuratorFramework curator, ConnectionSettings connection) {
     this.curator = curator;
     this.connection = connection;
@@ -78,7 +82,12 @@ final class EnsembleClient implements AutoCloseable {
   static EnsembleClient connect(
       ConnectionSettings connection, int maxRequestBytes, Deadline deadline)
       throws UnavailableException {
-    EnsembleClient ensemble = start(CuratorClient.of(connection, maxRequestBytes), connection);
+    ServerChoice servers =
+        new ServerChoice(
+            new ServerQuestions(
+                connection, CuratorClient.clientConfig(connection, maxRequestBytes)));
+    EnsembleClient ensemble = start(CuratorClient.of(connection, servers), connection);
+    ensemble.servers = Optional.of(servers);
     if (!ensemble.awaitConnected(deadline)) {
       ensemble.abandon(deadline);
       throw new UnavailableException(
@@ -149,14 +158,55 @@ final class EnsembleClient implements AutoCloseable {
     return sessionTimeout().multipliedBy(2).dividedBy(3).plus(RECONNECTION);
   }
 
-  /** Waits until a server is connected; false if the time ran out. */
+  /**
+   * Checks the server of this connection, and of every later one, with a node below this parent.
+   *
+   * @return false if the client has gone to another server, which may lack the parent
+   * @throws NoAnswerException if no server may be used
+   */
+  boolean checkServers(String parent, Deadline deadline) throws NoAnswerException {
+    ServerChoice choice = servers.orElseThrow();
+    choice.checkBelow(parent);
+    if (choice.admits(deadline)) {
+      return true;
+    }
+    while (!deadline.hasPassed() && !choice.isExhausted()) {
+      // awaitConnected would probe the servers, which warn of a connection that sends nothing.
+      if (choice.admits(deadline)) {
+        return false;
+      }
+      Uninterruptibly.sleep(Duration.ofNanos(BACK_OFF_NANOS));
+    }
+    throw new NoAnswerException("there was no connection" + cause(), null);
+  }
+
+  /** Whether the present connection has passed its {@link EnsembleCheck}; waits for that. */
+  boolean isAdmitted(Deadline deadline) {
+    return servers.isEmpty() || servers.get().admits(deadline);
+  }
+
+  /** What the checks have found. */
+  List<String> warnings() {
+    return servers.map(ServerChoice::warnings).orElse(List.of());
+  }
+
+  /** Why there is no connection, to end a sentence with; may be empty. */
+  private String cause() {
+    return probe.cause() + warnings().stream().map("; "::concat).collect(Collectors.joining());
+  }
+
+  /** Waits until a server that may be used is connected; false if the time ran out. */
   boolean awaitConnected(Deadline deadline) {
     while (!deadline.hasPassed()) {
-      if (Uninterruptibly.await(deadline.atMost(PROBED_AFTER), connectivity::await)) {
+      Deadline step = deadline.atMost(PROBED_AFTER);
+      if (!Uninterruptibly.await(step, connectivity::await)) {
+        probe.cause(); // so that the cause is known when the time is up
+      } else if (isAdmitted(deadline)) {
         probe.forget();
         return true;
+      } else { // Curator has yet to learn that the connection has ended
+        Uninterruptibly.sleep(step.atMost(Duration.ofNanos(BACK_OFF_NANOS)).left());
       }
-      probe.cause(); // so that the cause is known when the time is up
     }
     return false;
   }
@@ -168,7 +218,7 @@ final class EnsembleClient implements AutoCloseable {
       // Curator would occasionally discard the handle, and block until it is closed.
       answer.completeExceptionally(
           new NoAnswerException(
-              loginRefused ? refusal() : "there is no connection" + probe.cause(), null));
+              loginRefused ? refusal() : "there is no connection" + cause(), null));
       return answer;
     }
     try {
@@ -191,7 +241,7 @@ final class EnsembleClient implements AutoCloseable {
   MultiResponse call(List<Op> request, Deadline deadline) throws NoAnswerException {
     if (!awaitConnected(deadline)) {
       throw new NoAnswerException(
-          loginRefused ? refusal() : "there was no connection" + probe.cause(), null);
+          loginRefused ? refusal() : "there was no connection" + cause(), null);
     }
     return await(send(request), deadline);
   }
@@ -252,6 +302,7 @@ final class EnsembleClient implements AutoCloseable {
 
   @Override
   public void close() {
+    servers.ifPresent(ServerChoice::close);
     curator.close();
   }
 

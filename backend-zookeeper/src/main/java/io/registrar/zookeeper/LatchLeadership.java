@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 final class LatchLeadership implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(LatchLeadership.class);
 
+  private final EnsembleClient ensemble;
   private final LeaderLatch latch;
   private final Consumer<LatchLeadership> onEnd;
   private final SessionLease clock;
@@ -35,6 +36,7 @@ final class LatchLeadership implements Leadership {
       String id,
       LastRenewal last,
       Consumer<LatchLeadership> onEnd) {
+    this.ensemble = ensemble;
     this.latch = new LeaderLatch(ensemble.curator(), path, id);
     this.clock = new SessionLease(ensemble, path, last);
     this.last = last;
@@ -77,7 +79,7 @@ final class LatchLeadership implements Leadership {
         }
         last.refresh(); // so that most of the wait for a dead leader is over when its node goes
       }
-      if (hasEnded() || !clock.awaitPredecessor(deadline)) {
+      if (!ensemble.isAdmitted(deadline) || hasEnded() || !clock.awaitPredecessor(deadline)) {
         return false;
       }
       lead();

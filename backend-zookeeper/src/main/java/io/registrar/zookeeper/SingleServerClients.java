@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import org.apache.curator.utils.ZookeeperFactory;
@@ -30,16 +31,24 @@ record SingleServerClients(InetSocketAddress address) implements ZookeeperFactor
    */
   static List<SingleServerClients> listedIn(ZooKeeperUrl listing) throws UnknownHostException {
     List<SingleServerClients> all = new ArrayList<>();
-    for (InetSocketAddress named :
-        new ConnectStringParser(listing.servers()).getServerAddresses()) {
-      InetAddress[] found = InetAddress.getAllByName(named.getHostString());
-      for (InetAddress one : found) {
-        if (one.getClass() == found[0].getClass()) {
-          all.add(new SingleServerClients(new InetSocketAddress(one, named.getPort())));
-        }
-      }
+    for (InetSocketAddress named : namedIn(listing)) {
+      all.addAll(at(named));
     }
     return all;
+  }
+
+  /** The names and ports that a URL lists, unresolved. */
+  static List<InetSocketAddress> namedIn(ZooKeeperUrl listing) {
+    return new ConnectStringParser(listing.servers()).getServerAddresses();
+  }
+
+  /** The servers that one name stands for. */
+  static List<SingleServerClients> at(InetSocketAddress named) throws UnknownHostException {
+    InetAddress[] found = InetAddress.getAllByName(named.getHostString());
+    return Arrays.stream(found)
+        .filter(one -> one.getClass() == found[0].getClass())
+        .map(one -> new SingleServerClients(new InetSocketAddress(one, named.getPort())))
+        .toList();
   }
 
   /**

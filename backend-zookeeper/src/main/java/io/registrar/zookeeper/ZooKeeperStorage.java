@@ -164,6 +164,11 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
     }
   }
 
+  @Override
+  public List<String> warnings() {
+    return ensemble.warnings();
+  }
+
   EnsembleClient ensemble() {
     return ensemble;
   }

@@ -116,13 +116,16 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
     try {
       RegistryTree tree = new RegistryTree(ensemble, layout, settings.registry(), formats);
       Optional<ServersInPath> mistake = ServersInPath.of(connection.address());
-      if (mistake.isEmpty()) {
-        tree.open(deadline);
-      } else if (tree.exists(deadline)) {
-        LoggerFactory.getLogger(ZooKeeperStorageProvider.class).warn(mistake.get().warning());
-      } else {
-        throw mistake.get().refusal();
-      }
+      do {
+        if (mistake.isEmpty()) {
+          tree.open(deadline);
+        } else if (tree.exists(deadline)) {
+          LoggerFactory.getLogger(ZooKeeperStorageProvider.class).warn(mistake.get().warning());
+        } else {
+          throw mistake.get().refusal();
+        }
+        // Every release takes an unknown node for damage or a candidate, but none lists the fence.
+      } while (!ensemble.checkServers(layout.fence(), deadline));
       new BufferProbe(ensemble).requires(budget.maxRequestBytes(), deadline);
       opened = new ZooKeeperStorage(ensemble, layout, tree, budget);
       return opened;

@@ -73,6 +73,24 @@ class TlsTest {
   }
 
   @Test
+  void aStandaloneServerIsRecognizedOverTls() throws Exception {
+    String twoNames = address.replaceFirst("127.0.0.1(:\\d+)", "$0,localhost$1");
+    try (Storage storage = Registries.open(twoNames, clientTrusting(ours))) {
+      ConnectionSettings connection = ((ZooKeeperStorage) storage).ensemble().connection();
+      ServerQuestions questions =
+          new ServerQuestions(connection, CuratorClient.clientConfig(connection, 0));
+      SingleServerClients server = SingleServerClients.listedIn(connection.address()).get(0);
+
+      assertThat(
+              questions.mode(
+                  server.address(), io.registrar.spi.support.Deadline.after(Registries.TIMEOUT)))
+          .isEqualTo(ServerMode.STANDALONE);
+      assertThat(questions.find(server, "/none")).isEqualTo(EnsembleVerdict.Node.ABSENT);
+      assertThat(storage.warnings()).isEmpty();
+    }
+  }
+
+  @Test
   void aServerThatIsNotTrustedIsNotUsed() throws Exception {
     assertRefused(clientTrusting(new CertificateAuthority(directory.resolve("stranger"))));
   }

@@ -1,0 +1,265 @@
+package io.registrar.zookeeper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.registrar.internal.CallGate;
+import io.registrar.internal.Daemons;
+import io.registrar.spi.ClosedException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
+import io.registrar.zookeeper.EnsembleVerdict.Action;
+import io.registrar.zookeeper.EnsembleVerdict.Answer;
+import io.registrar.zookeeper.EnsembleVerdict.Node;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects the answers for the {@link EnsembleVerdict} on one connection, and acts on it. It asks
+ * each server until that has shown our node, or the connection ends. Thread-safe.
+ */
+final class EnsembleCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(EnsembleCheck.class);
+  private static final String THREAD = "registrar-zookeeper-check";
+
+  /** How long a silent server holds back a client whose own server may be standalone. */
+  private static final Duration SILENCE = Duration.ofMillis(1500);
+
+  private static final int LONGEST_PAUSE_SECONDS = 8;
+
+  private final ServerChoice choice;
+  private final ServerQuestions questions;
+  private final ZooKeeper handle;
+  private final InetSocketAddress own;
+  private final List<InetSocketAddress> listed;
+
+  /** New for each connection: a server that has left its ensemble still has the earlier ones. */
+  private final String node;
+
+  private final Deadline silence = Deadline.after(SILENCE);
+  private final Deadline slowness = Deadline.after(ServerQuestions.TIMEOUT);
+  private final CountDownLatch decided = new CountDownLatch(1);
+  private final CountDownLatch ended = new CountDownLatch(1);
+  private final CallGate sessions = new CallGate("the check of the servers");
+  private final AtomicInteger unasked;
+  private volatile ServerMode mode = ServerMode.DOWN;
+  private volatile String config = "";
+  private volatile boolean created;
+  private volatile boolean skipped;
+  private volatile EnsembleVerdict verdict = EnsembleVerdict.STAY;
+
+  @GuardedBy("this")
+  private final Map<SingleServerClients, Answer> answers = new HashMap<>();
+
+  EnsembleCheck(
+      ServerChoice choice,
+      ServerQuestions questions,
+      ZooKeeper handle,
+      InetSocketAddress own,
+      String parent) {
+    this.choice = choice;
+    this.questions = questions;
+    this.handle = handle;
+    this.own = own;
+    this.listed = SingleServerClients.namedIn(questions.connection().address());
+    this.unasked = new AtomicInteger(listed.size());
+    this.node = parent + "/check-" + UUID.randomUUID();
+  }
+
+  void start() {
+    Daemons.start(THREAD, this::run);
+  }
+
+  /** Whether the connection may be used. On a server of an ensemble, it waits for no other. */
+  boolean admits(Deadline deadline) {
+    if (decided.getCount() > 0
+        && !Uninterruptibly.await(deadline.atMost(silence.left()), decided::await)) {
+      // A server that has said its mode is not dead, so its next answer is worth more time.
+      if (!silence.hasPassed()
+          || (!sessions.awaitEmpty(deadline.atMost(slowness.left()).left())
+              && !slowness.hasPassed())) {
+        return false;
+      }
+      decided.countDown();
+    }
+    return ended.getCount() > 0;
+  }
+
+  EnsembleVerdict verdict() {
+    return verdict;
+  }
+
+  void end() {
+    ended.countDown();
+    decided.countDown();
+    sessions.close();
+  }
+
+  /** A server warns of a client that exits without closing its session. */
+  void awaitSessions() {
+    sessions.awaitEmpty(SILENCE);
+  }
+
+  /** Does not wait; after a failure, the node goes with its session. */
+  void deleteNode() {
+    if (created) {
+      handle.delete(node, -1, (code, path, any) -> LOG.debug("deleting {}: {}", path, code), null);
+    }
+  }
+
+  private void run() {
+    skipped = listed.size() == 1 && addresses(listed.get(0)).size() <= 1;
+    boolean settled = skipped || askOwn();
+    if (skipped) {
+      decided.countDown();
+      return;
+    }
+    for (InetSocketAddress name : listed) {
+      Daemons.start(THREAD, () -> askAll(name));
+    }
+    repeatUnless(settled, this::askOwn);
+  }
+
+  private boolean askOwn() {
+    mode = questions.mode(own, Deadline.after(ServerQuestions.TIMEOUT));
+    if (mode == ServerMode.MEMBER || mode == ServerMode.UNKNOWN) {
+      decided.countDown();
+    }
+    try {
+      if (!created && ended.getCount() > 0) {
+        create();
+      }
+      if (mode == ServerMode.STANDALONE) {
+        byte[] data = handle.getData(ZooDefs.CONFIG_NODE, false, null);
+        config = data == null ? "" : new String(data, UTF_8);
+      }
+    } catch (KeeperException | InterruptedException e) {
+      LOG.debug("cannot ask {} for its list of servers", own, e);
+    }
+    judge();
+    return created && (mode == ServerMode.MEMBER || mode == ServerMode.STANDALONE);
+  }
+
+  private void create() throws InterruptedException {
+    try {
+      // The client asks the list whether it contains null, at which an immutable one throws.
+      List<ACL> access = new ArrayList<>(questions.connection().access().list());
+      handle.create(node, new byte[0], access, CreateMode.EPHEMERAL);
+      created = true;
+    } catch (KeeperException e) {
+      LOG.debug("cannot create {}", node, e);
+      skipped = e.code() == KeeperException.Code.NOAUTH; // such a client cannot lead
+    }
+  }
+
+  private void askAll(InetSocketAddress name) {
+    boolean settled = askOnce(name);
+    if (unasked.decrementAndGet() == 0) {
+      decided.countDown();
+    }
+    repeatUnless(settled, () -> askOnce(name));
+  }
+
+  /** Asks the servers of one name at the same time; true if all have shown the node. */
+  private boolean askOnce(InetSocketAddress name) {
+    List<SingleServerClients> servers = addresses(name);
+    servers.stream()
+        .filter(server -> !agrees(server))
+        .map(server -> Daemons.start(THREAD, () -> ask(server)))
+        .toList()
+        .forEach(asking -> Uninterruptibly.join(Deadline.after(Duration.ofMinutes(1)), asking));
+    return !servers.isEmpty() && servers.stream().allMatch(this::agrees);
+  }
+
+  private void ask(SingleServerClients server) {
+    ServerMode its = questions.mode(server.address(), Deadline.after(ServerQuestions.TIMEOUT));
+    if (its == ServerMode.DOWN) {
+      return;
+    }
+    try (CallGate.Call call = sessions.enter()) {
+      // A session is a write, which would lead a former member further from its ensemble's history.
+      Node found = created && !mode.excludes(its) ? questions.find(server, node) : Node.UNKNOWN;
+      if (found == Node.ABSENT) {
+        handle.setData(node, new byte[0], -1); // fails if the node has gone with our session
+      }
+      note(server, new Answer(ServerChoice.nameOf(server.address()), its, found));
+    } catch (ClosedException | KeeperException | InterruptedException e) {
+      LOG.debug("the connection to {} has ended during its check", own, e);
+    }
+  }
+
+  private synchronized void note(SingleServerClients server, Answer answer) {
+    answers.put(server, answer);
+    if (answer.mode() == ServerMode.MEMBER) {
+      choice.readmit(server.address());
+    } else if (mode.excludes(answer.mode())) {
+      String sign = "does not share its nodes with " + ServerChoice.nameOf(own);
+      choice.avoid(server.address(), EnsembleVerdict.standalone(answer.server(), sign, option()));
+    }
+    judge();
+  }
+
+  private synchronized boolean agrees(SingleServerClients server) {
+    Answer last = answers.get(server);
+    return server.address().equals(own) || (last != null && last.node() == Node.PRESENT);
+  }
+
+  private synchronized void judge() {
+    EnsembleVerdict now =
+        EnsembleVerdict.of(ServerChoice.nameOf(own), mode, config, answers.values(), option());
+    if (skipped || ended.getCount() == 0 || now.equals(verdict)) {
+      return;
+    }
+    verdict = now;
+    if (now.action() == Action.LEAVE) {
+      choice.avoid(own, now.reason());
+      end();
+      // The session must not move along: what it has seen here is not the ensemble's history.
+      handle.getTestable().injectSessionExpiration();
+    }
+    if (now.action() == Action.STAY) {
+      LOG.info("the servers of {} no longer disagree", questions.connection().address());
+    } else {
+      LOG.warn("{}", now.reason());
+    }
+  }
+
+  private String option() {
+    return questions.connection().spelling().of("zk");
+  }
+
+  private void repeatUnless(boolean settled, BooleanSupplier question) {
+    boolean done = settled;
+    for (int pause = 1; !done; pause = Math.min(2 * pause, LONGEST_PAUSE_SECONDS)) {
+      done =
+          Uninterruptibly.await(Deadline.after(Duration.ofSeconds(pause)), ended::await)
+              || skipped
+              || question.getAsBoolean();
+    }
+  }
+
+  private static List<SingleServerClients> addresses(InetSocketAddress name) {
+    try {
+      return SingleServerClients.at(name);
+    } catch (UnknownHostException e) {
+      LOG.debug("cannot resolve {}", name, e);
+      return List.of();
+    }
+  }
+}

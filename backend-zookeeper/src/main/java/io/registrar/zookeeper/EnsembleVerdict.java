@@ -1,0 +1,67 @@
+package io.registrar.zookeeper;
+
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/**
+ * Whether a client may stay with its server, judged by what the listed servers have said. Only a
+ * server that calls itself standalone is ever left, and silence or an error is no evidence.
+ *
+ * @param reason empty if there is nothing to say
+ */
+record EnsembleVerdict(Action action, String reason) {
+  enum Action {
+    STAY,
+    WARN,
+    LEAVE
+  }
+
+  /** Whether a server has the node that we have created through our own. */
+  enum Node {
+    PRESENT,
+    ABSENT,
+    UNKNOWN
+  }
+
+  record Answer(String server, ServerMode mode, Node node) {}
+
+  static final EnsembleVerdict STAY = new EnsembleVerdict(Action.STAY, "");
+
+  /**
+   * @param server the one that holds our session
+   * @param config its node {@code /zookeeper/config}, which a former member may still have
+   * @param option how messages name the list of servers
+   */
+  static EnsembleVerdict of(
+      String server, ServerMode mode, String config, Collection<Answer> others, String option) {
+    String apart =
+        others.stream()
+            .filter(other -> other.node() == Node.ABSENT || mode.excludes(other.mode()))
+            .map(it -> it.server() + (it.mode() == ServerMode.STANDALONE ? " (standalone)" : ""))
+            .sorted()
+            .collect(Collectors.joining(", "));
+    boolean formerMember = config.lines().filter(line -> line.startsWith("server.")).count() > 1;
+    if (mode == ServerMode.STANDALONE && (formerMember || !apart.isEmpty())) {
+      String sign =
+          apart.isEmpty()
+              ? "still has an ensemble's list of servers"
+              : "does not share its nodes with " + apart;
+      return new EnsembleVerdict(Action.LEAVE, standalone(server, sign, option));
+    }
+    return apart.isEmpty()
+        ? STAY
+        : new EnsembleVerdict(
+            Action.WARN,
+            ("the ZooKeeper servers in %s are not one ensemble: %s, which this process uses, does"
+                    + " not share its nodes with %s, so a second master could lead there; give"
+                    + " every server the same server.N lines in zoo.cfg, or correct %s")
+                .formatted(option, server, apart, option));
+  }
+
+  static String standalone(String server, String sign, String option) {
+    return ("the ZooKeeper server %s runs standalone and %s, so it is not used: a second master"
+            + " could lead beside it; give it the server.N lines of its ensemble in zoo.cfg, or"
+            + " list it alone in %s if it is the only server")
+        .formatted(server, sign, option);
+  }
+}
