@@ -22,17 +22,19 @@ public final class Logs {
   /**
    * Opens a member, and applies all stored and newly learned entries to the state machine.
    *
+   * @param registry the registry's name, which a member without a log compares with its peers'
    * @param spelling how messages name an option of the storage
    * @throws IOException if the directory is unwritable or in use, the address is taken, or a file
    *     has another format; the message says which. Nothing is left open
    */
   public static LogMember openMember(
       LogOptions options,
+      String registry,
       StateMachine stateMachine,
       ClientHandler clients,
       UnaryOperator<String> spelling)
       throws IOException {
-    return RunningMember.open(options, stateMachine, clients, spelling);
+    return RunningMember.open(options, registry, stateMachine, clients, spelling);
   }
 
   /**

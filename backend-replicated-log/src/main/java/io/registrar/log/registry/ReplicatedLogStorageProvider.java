@@ -14,6 +14,7 @@ import io.registrar.spi.Capability;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.OptionSpelling;
+import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;
@@ -91,7 +92,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
     LogOptions options = LogFlags.read(settings);
     QuorumFlag.requirePeers(settings, options);
-    LogStorage storage = open(options, settings.spelling(), timeout);
+    LogStorage storage = open(options, settings.registry(), settings.spelling(), timeout);
     QuorumFlag.warning(settings, voters(options, storage)).ifPresent(LOG::warn);
     return storage;
   }
@@ -110,9 +111,15 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
 
   static LogStorage open(LogOptions options, OptionSpelling spelling, Duration timeout)
       throws StorageException {
+    return open(options, RegistryName.DEFAULT, spelling, timeout);
+  }
+
+  private static LogStorage open(
+      LogOptions options, RegistryName registry, OptionSpelling spelling, Duration timeout)
+      throws StorageException {
     RegistryStateMachine stateMachine = new RegistryStateMachine();
     RegistryClientHandler clientHandler = new RegistryClientHandler();
-    LogMember log = start(options, spelling, stateMachine, clientHandler);
+    LogMember log = start(options, registry, spelling, stateMachine, clientHandler);
     Runnable undo = log::close;
     boolean opened = false;
     try {
@@ -133,6 +140,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
 
   private static LogMember start(
       LogOptions options,
+      RegistryName registry,
       OptionSpelling spelling,
       RegistryStateMachine stateMachine,
       RegistryClientHandler clientHandler)
@@ -141,7 +149,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
       if (options.members().size() > 1) {
         Logs.setAsideIfUnused(options);
       }
-      return Logs.openMember(options, stateMachine, clientHandler, spelling::of);
+      return Logs.openMember(options, registry.text(), stateMachine, clientHandler, spelling::of);
     } catch (StoreInUseException e) {
       throw new InUseException(String.valueOf(e.getMessage()), e);
     } catch (IncompatibleStoreException e) {

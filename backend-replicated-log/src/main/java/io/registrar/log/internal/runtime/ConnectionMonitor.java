@@ -64,7 +64,9 @@ final class ConnectionMonitor {
     if (loop.status().hasEnded()) {
       return List.of();
     }
-    return Stream.concat(causes(), unconnected.warnings().stream()).toList();
+    return Stream.of(causes(), network.warnings().stream(), unconnected.warnings().stream())
+        .flatMap(some -> some)
+        .toList();
   }
 
   /** The known causes of missing connections, each with its remedy. */

@@ -11,6 +11,7 @@ import io.registrar.log.internal.port.RequestRefusedException;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.storage.SegmentSizes;
 import io.registrar.log.internal.storage.SegmentedStore;
+import io.registrar.log.internal.transport.Affiliation;
 import io.registrar.log.internal.transport.NetworkOptions;
 import io.registrar.log.internal.transport.NoPeers;
 import io.registrar.log.internal.transport.PeerIdentity;
@@ -80,7 +81,7 @@ public final class LogNode implements Peers, AutoCloseable {
    *     is corrupt; the message says which. Nothing is left open
    */
   public static LogNode open(LogOptions options, ReplicaListener listener) throws IOException {
-    return open(options, listener, LogNode::refuse, NetworkOptions.FLAGS);
+    return open(options, Optional.empty(), listener, LogNode::refuse, NetworkOptions.FLAGS);
   }
 
   private static void refuse(ClientRequest request, ClientHandler.Answer answer)
@@ -91,10 +92,12 @@ public final class LogNode implements Peers, AutoCloseable {
   /**
    * Opens a member that also serves clients on its listening address.
    *
+   * @param registry the name that peers are told, if the log holds a registry
    * @throws IOException as {@link #open(LogOptions, ReplicaListener)}
    */
   public static LogNode open(
       LogOptions options,
+      Optional<String> registry,
       ReplicaListener listener,
       ClientHandler clients,
       UnaryOperator<String> spelling)
@@ -113,6 +116,7 @@ public final class LogNode implements Peers, AutoCloseable {
     PeerNetwork network =
         network(
             options,
+            new Affiliation(registry, memory.ensemble()),
             clients,
             spelling,
             () ->
@@ -172,6 +176,7 @@ public final class LogNode implements Peers, AutoCloseable {
 
   private static PeerNetwork network(
       LogOptions options,
+      Affiliation affiliation,
       ClientHandler clients,
       UnaryOperator<String> spelling,
       Supplier<PeerIdentity> identity) {
@@ -184,7 +189,7 @@ public final class LogNode implements Peers, AutoCloseable {
                 options.self(), new InetSocketAddress(listen.getHostString(), listen.getPort()))
             .withSecurity(options.security())
             .withSpelling(spelling);
-    SocketPeerNetwork network = new SocketPeerNetwork(networkOptions, identity);
+    SocketPeerNetwork network = new SocketPeerNetwork(networkOptions, affiliation, identity);
     network.serve(clients);
     return network;
   }

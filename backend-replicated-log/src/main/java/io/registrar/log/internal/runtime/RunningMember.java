@@ -44,12 +44,14 @@ public final class RunningMember implements LogMember {
   /** Opens a member, and fails as {@link LogNode#open} does. */
   public static RunningMember open(
       LogOptions options,
+      String registry,
       StateMachine stateMachine,
       ClientHandler clients,
       UnaryOperator<String> spelling)
       throws IOException {
     EntryApplier applier = new EntryApplier(stateMachine);
-    return new RunningMember(LogNode.open(options, applier, clients, spelling), applier);
+    return new RunningMember(
+        LogNode.open(options, Optional.of(registry), applier, clients, spelling), applier);
   }
 
   @Override

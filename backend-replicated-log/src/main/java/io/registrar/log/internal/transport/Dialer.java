@@ -174,6 +174,7 @@ final class Dialer {
           RejectReason.OTHER_MEMBER,
           hello.who().member() + " answered: check the address of member " + peer.value());
     }
+    connections.cluster.checkAnswer(hello, address.getAddress());
     PeerStream stream = connections.stream(peer, connection, connection::close);
     opened(new Reached(hello.who().member(), address));
     return connections.withLink(

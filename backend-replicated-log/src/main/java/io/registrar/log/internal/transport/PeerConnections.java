@@ -27,6 +27,7 @@ final class PeerConnections {
   final NetworkOptions options;
   final AddressBook book;
   final NetworkMeter meter;
+  final ClusterCheck cluster;
   private final Supplier<PeerIdentity> self;
   private final HelloCheck helloCheck;
   private final PeerNetwork.Receiver receiver;
@@ -38,12 +39,14 @@ final class PeerConnections {
       AddressBook book,
       NetworkMeter meter,
       Supplier<PeerIdentity> self,
+      ClusterCheck cluster,
       PeerNetwork.Receiver receiver,
       ConnectionThreads threads) {
     this.options = options;
     this.book = book;
     this.meter = meter;
     this.self = self;
+    this.cluster = cluster;
     this.helloCheck = new HelloCheck(options.self());
     this.receiver = receiver;
     this.threads = threads;
@@ -51,7 +54,11 @@ final class PeerConnections {
 
   /** This member's hello, its first packet on every connection. */
   Packet identity() {
-    byte[] hello = HelloCodec.write(new Hello(self.get(), book.mostNeeded()));
+    return identity(book.mostNeeded());
+  }
+
+  Packet identity(Map<MemberId, InetSocketAddress> addresses) {
+    byte[] hello = HelloCodec.write(cluster.hello(addresses));
     return new Packet(Packet.Kind.HELLO, Bytes.of(hello));
   }
 

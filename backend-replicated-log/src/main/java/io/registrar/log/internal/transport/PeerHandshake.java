@@ -3,6 +3,7 @@ package io.registrar.log.internal.transport;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,6 +34,7 @@ final class PeerHandshake {
       throws IOException, ConnectionRejectedException {
     Hello hello = HelloCodec.read(first.content().toArray());
     connections.validate(hello, certified);
+    checkCluster(hello, accepted, connection);
     MemberId peer = hello.who().member().id();
     boolean foreign = connections.isForeign(hello);
     limiter.admit(accepted);
@@ -52,6 +54,22 @@ final class PeerHandshake {
         });
     // Lets the peer read our reason for closing; returns at once if the peer closed.
     connection.drain();
+  }
+
+  /**
+   * A refused caller without a log still gets a hello, without addresses. It needs that for its own
+   * {@link ClusterCheck}: to report another name, or to recognize this member's call.
+   */
+  private void checkCluster(Hello hello, Socket accepted, Connection connection)
+      throws IOException, ConnectionRejectedException {
+    try {
+      connections.cluster.checkCaller(hello, accepted.getInetAddress());
+    } catch (ConnectionRejectedException e) {
+      if (hello.who().ensemble().isEmpty()) {
+        connection.write(connections.identity(Map.of()));
+      }
+      throw e;
+    }
   }
 
   /**

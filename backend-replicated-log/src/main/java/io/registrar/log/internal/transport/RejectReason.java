@@ -6,6 +6,8 @@ public enum RejectReason {
   NOT_OURS,
   /** It belongs to another ensemble. */
   OTHER_ENSEMBLE,
+  /** One of the two has no log, and their registries' names or their lists of members differ. */
+  OTHER_CLUSTER,
   /** It claims this member's id. */
   OWN_PLACE,
   /** Another member answered than the one that was dialed. */

@@ -8,9 +8,12 @@ import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,6 +45,8 @@ public final class SocketPeerNetwork implements PeerNetwork {
   private final ConnectionThreads threads;
   private final ScheduledExecutorService timer;
   private final ConnectionLimiter limiter;
+  private final ClusterWarnings warnings;
+  private final ClusterCheck cluster;
   private @Nullable ClientHandler requests;
   private volatile @Nullable ClientHandshake clients;
   private @Nullable PeerServer server;
@@ -55,7 +60,20 @@ public final class SocketPeerNetwork implements PeerNetwork {
    *
    * @param self called for each new connection, on any thread; must not block
    */
-  public SocketPeerNetwork(NetworkOptions options, Supplier<PeerIdentity> self) {
+  public SocketPeerNetwork(
+      NetworkOptions options, Affiliation affiliation, Supplier<PeerIdentity> self) {
+    this(options, affiliation, self, InetAddress::getAllByName);
+  }
+
+  SocketPeerNetwork(NetworkOptions options, Supplier<PeerIdentity> self) {
+    this(options, Affiliation.NONE, self);
+  }
+
+  SocketPeerNetwork(
+      NetworkOptions options,
+      Affiliation affiliation,
+      Supplier<PeerIdentity> self,
+      AddressComparison.Resolver resolver) {
     this.options = options;
     this.self = self;
     String name = "log-net-m" + options.self().value();
@@ -65,6 +83,11 @@ public final class SocketPeerNetwork implements PeerNetwork {
     beats.setRemoveOnCancelPolicy(true);
     this.timer = beats;
     this.limiter = new ConnectionLimiter(options.limits(), options.timing(), meter, timer);
+    this.warnings = new ClusterWarnings(options, affiliation.registry());
+    // A caller that waits for look-ups must still get its answer in time.
+    AddressComparison comparison =
+        new AddressComparison(resolver, threads, options.timing().hello().dividedBy(3));
+    this.cluster = new ClusterCheck(affiliation, self, book, comparison, warnings);
   }
 
   /**
@@ -90,7 +113,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     transport = secured;
     secured.checkListen(options.listen());
     PeerConnections peerConnections =
-        new PeerConnections(options, book, meter, self, receiver, threads);
+        new PeerConnections(options, book, meter, self, cluster, receiver, threads);
     ClientHandler answering = requests;
     if (answering != null) {
       clients =
@@ -182,6 +205,14 @@ public final class SocketPeerNetwork implements PeerNetwork {
   public Optional<Instant> certificateValidUntil() {
     Transport secured = transport;
     return secured == null ? Optional.empty() : secured.validUntil();
+  }
+
+  /** The peers lately refused as of another cluster, and the connected ones of another name. */
+  public List<String> warnings() {
+    Map<MemberId, PeerState> peers = counters().peers();
+    return warnings.current(
+        id -> peers.containsKey(id) && peers.get(id).reach() != PeerState.Reach.NONE,
+        System.nanoTime());
   }
 
   /** A snapshot of the traffic counters and peer states. */

@@ -30,6 +30,10 @@ class FormatCompatibilityTest {
     forms.put(
         "hello-without-ensemble",
         HelloCodec.write(new Hello(new PeerIdentity(MEMBER, Optional.empty()), Map.of())));
+    forms.put(
+        "hello-with-name",
+        HelloCodec.write(
+            new Hello(new PeerIdentity(MEMBER, Optional.empty()), Map.of(), Optional.of("jobs"))));
     forms.put("addresses", AddressCodec.write(Map.of(NINE, ADDRESS)).toArray());
     StoredForms.check("greeting", forms);
   }

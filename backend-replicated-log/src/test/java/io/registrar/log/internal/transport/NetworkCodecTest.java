@@ -57,6 +57,12 @@ class NetworkCodecTest {
         .isInstanceOf(ConnectionRejectedException.class);
     later[4] = 2;
     assertThat(HelloCodec.read(later)).isEqualTo(hello(Map.of()));
+
+    Hello named = new Hello(hello(Map.of()).who(), Map.of(), Optional.of("jobs"));
+    assertThat(HelloCodec.read(HelloCodec.write(named))).isEqualTo(named);
+    byte[] third = Arrays.copyOf(HelloCodec.write(named), written.length + 20);
+    third[4] = 3;
+    assertThat(HelloCodec.read(third)).isEqualTo(named);
   }
 
   @Test

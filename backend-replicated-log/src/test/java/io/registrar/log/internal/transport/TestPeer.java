@@ -36,10 +36,16 @@ final class TestPeer implements AutoCloseable {
   final BlockingQueue<ReceivedFrame> mailbox = new LinkedBlockingQueue<>();
   final BlockingQueue<Member> ended = new LinkedBlockingQueue<>();
 
-  private TestPeer(NetworkOptions options, Optional<EnsembleId> ensemble) {
+  private TestPeer(
+      NetworkOptions options,
+      Optional<EnsembleId> ensemble,
+      Affiliation affiliation,
+      AddressComparison.Resolver resolver) {
     this.id = options.self();
     Member member = new Member(id, new Incarnation(100 + id.value()));
-    this.network = new SocketPeerNetwork(options, () -> new PeerIdentity(member, ensemble));
+    this.network =
+        new SocketPeerNetwork(
+            options, affiliation, () -> new PeerIdentity(member, ensemble), resolver);
   }
 
   private final class Receiving implements PeerNetwork.Receiver {
@@ -68,7 +74,16 @@ final class TestPeer implements AutoCloseable {
   }
 
   static TestPeer start(NetworkOptions options, Optional<EnsembleId> ensemble) throws IOException {
-    TestPeer peer = new TestPeer(options, ensemble);
+    return start(options, ensemble, Affiliation.NONE, InetAddress::getAllByName);
+  }
+
+  static TestPeer start(
+      NetworkOptions options,
+      Optional<EnsembleId> ensemble,
+      Affiliation affiliation,
+      AddressComparison.Resolver resolver)
+      throws IOException {
+    TestPeer peer = new TestPeer(options, ensemble, affiliation, resolver);
     peer.network.start(peer.new Receiving());
     peer.network.addresses().put(peer.id, peer.address());
     return peer;
