@@ -2,7 +2,6 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.registrar.log.node.Pace;
 import io.registrar.spi.StorageException;
@@ -32,12 +31,8 @@ class IdleLockTest {
         Files.writeString(lock, "process 7");
       }
       assertThat(one.deletedFile()).as("it is no other directory").isEmpty();
-      await()
-          .atMost(CALL)
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> one.read(CALL).close())
-                      .isInstanceOf(StorageException.class));
+      assertThat(one.log().awaitStatus(it -> it.hasEnded(), CALL.toNanos()).hasEnded()).isTrue();
+      assertThatThrownBy(() -> one.read(CALL).close()).isInstanceOf(StorageException.class);
       ensemble.close(1);
       assertThat(EnsembleTest.records(ensemble.open(1, 1).read(CALL))).isEqualTo(Map.of("a", "1"));
     }
