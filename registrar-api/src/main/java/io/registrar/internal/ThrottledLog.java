@@ -22,12 +22,6 @@ public final class ThrottledLog {
     this.intervalNanos = interval.toNanos();
   }
 
-  /** Whether a warning of this kind would be suppressed now. */
-  public boolean isRecent(Object kind) {
-    Last last = lines.get(kind);
-    return last != null && System.nanoTime() - last.nanos < intervalNanos;
-  }
-
   /** Logs a warning, unless one of its kind is recent. Kinds must be a small, fixed set. */
   public void warn(Object kind, String format, Object... values) {
     long now = System.nanoTime();

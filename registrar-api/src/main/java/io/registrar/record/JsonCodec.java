@@ -123,11 +123,9 @@ public final class JsonCodec<V> implements Codec<V> {
   }
 
   /** See {@link JacksonCodec#requireRoundTrip}. */
-  V requireRoundTrip(String kind, V value, byte[] bytes) {
+  V requireRoundTrip(V value, byte[] bytes) {
     V back = decodeFast(bytes);
-    return back != null && back.equals(value)
-        ? back
-        : general().requireRoundTrip(kind, value, bytes);
+    return back != null && back.equals(value) ? back : general().requireRoundTrip(value, bytes);
   }
 
   /** The value, or null if the bytes are unusual, as those with unknown fields are. */

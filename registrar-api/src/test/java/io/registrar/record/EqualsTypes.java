@@ -1,11 +1,14 @@
 package io.registrar.record;
 
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Classes whose {@code equals} is absent, whole, by id or final, and places to hold them. */
 @SuppressWarnings({"NullAway", "EqualsHashCode", "ClassCanBeStatic"})
@@ -139,6 +142,39 @@ final class EqualsTypes {
 
   static final class GeneratedEntity extends Entity<Generated> {}
 
+  /** A check must not call these methods, as it must not call those of a {@code URL}. */
+  static final class Tripwire extends Bare {
+    @Override
+    public boolean equals(Object other) {
+      return CALLS.incrementAndGet() < 0;
+    }
+
+    @Override
+    public int hashCode() {
+      return CALLS.incrementAndGet();
+    }
+  }
+
+  static final AtomicInteger CALLS = new AtomicInteger();
+
+  static final class Wired extends ById {
+    public Tripwire one;
+    public List<Tripwire> list;
+    public Map<String, Tripwire> map;
+  }
+
+  /** Its objects are written once, and come back shared. */
+  @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
+  static final class Node extends Bare {
+    public ById part;
+  }
+
+  static final class Graph extends ById {
+    public Node first;
+    public List<Node> list;
+    public Set<Node> set;
+  }
+
   record WithBeans(
       Optional<Whole> whole, List<ById> byId, Map<String, Typed> typed, ById[] array) {}
 
@@ -174,6 +210,8 @@ final class EqualsTypes {
           WithBeans.class,
           WithOpen.class,
           WithClosed.class,
+          Wired.class,
+          Graph.class,
           Deep.class);
 
   private EqualsTypes() {}

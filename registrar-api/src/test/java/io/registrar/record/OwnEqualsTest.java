@@ -217,12 +217,11 @@ class OwnEqualsTest {
   }
 
   @Test
-  void anIgnoredFieldIsNotTouchedByANewValueAndFailsNoPut() {
+  void anIgnoredFieldIsNotTouched() {
     Ignoring value = new Ignoring();
     Records records = put(Ignoring.class, value);
+    assertThat(records.with(type(Ignoring.class), value)).isSameAs(records);
     assertThat(value.lazy.touched).isZero();
-
-    assertThat(records.with(type(Ignoring.class), new Ignoring())).isSameAs(records);
     assertThat(log.lines()).noneMatch(line -> line.startsWith("WARN"));
   }
 

@@ -14,6 +14,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ class WholeValueTest {
   private final Map<String, Integer> outcomes = new TreeMap<>();
   private Random random;
 
+  /** The last bean of each type and id in the value that is being drawn, to share it. */
+  private final Map<String, Object> drawn = new HashMap<>();
+
   /** Of the parts drawn, one in so many differs from the usual; 0 for none. */
   private int rarity;
 
@@ -58,6 +62,7 @@ class WholeValueTest {
     }
 
     assertThat(outcomes).containsOnlyKeys("whole", "warned", "refused");
+    assertThat(EqualsTypes.CALLS).hasValue(0);
   }
 
   private <V> void check(String kind, Class<V> of, CapturedLog log)
@@ -108,6 +113,7 @@ class WholeValueTest {
   }
 
   private Object draw(JavaType type) throws ReflectiveOperationException {
+    drawn.clear();
     return draw(type, "a");
   }
 
@@ -118,9 +124,9 @@ class WholeValueTest {
     } else if (raw == int.class) {
       return rarely() ? 21 : 12; // the same bytes in another order
     } else if (raw == Optional.class) {
-      return Optional.of(draw(type.containedType(0)));
+      return Optional.of(draw(type.containedType(0), "a"));
     } else if (raw == Map.class) {
-      return Map.of("secret", draw(type.getContentType()));
+      return Map.of("secret", draw(type.getContentType(), "a"));
     } else if (type.isContainerType()) {
       return several(type);
     } else if (raw.isRecord()) {
@@ -131,7 +137,10 @@ class WholeValueTest {
       }
       return raw.getDeclaredConstructors()[0].newInstance(parts.toArray());
     }
-    return bean(type, id);
+    Object shared = drawn.get(type + id);
+    Object bean = shared != null && random.nextBoolean() ? shared : bean(type, id);
+    drawn.put(type + id, bean);
+    return bean;
   }
 
   private Object several(JavaType type) throws ReflectiveOperationException {

@@ -1,144 +1,194 @@
 package io.registrar.record.internal.json;
 
-import io.registrar.record.internal.json.Shapes.Role;
 import io.registrar.record.internal.json.Shapes.Slot;
-import java.util.ArrayList;
+import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Finds what a round trip loses although {@link Differences} sees no difference. */
-final class HiddenLosses extends FieldWalk {
+/**
+ * Warns of what the puts of one kind lose although they are accepted. A warning comes once an hour
+ * anyway, so the search has a budget, and under load examines only some of the puts. Thread-safe.
+ *
+ * @param <V> the type of the values
+ */
+public final class HiddenLosses<V> {
+  private static final Logger LOG = LoggerFactory.getLogger(HiddenLosses.class);
+
+  /** The budget is a megabyte at first, and then grows by 100 kB a second. */
+  private static final long NANOS_PER_BYTE = 10_000;
+
+  private static final long SAVED_NANOS = 1_000_000 * NANOS_PER_BYTE;
+  private static final int BYTES_PER_PUT = 200;
+
+  private final String kind;
+  private final Function<V, byte[]> encoder;
+  private final Function<byte[], V> decoder;
+  private final @Nullable JacksonCodec<V> json;
+  private final Shapes shapes;
+
+  /** When the budget is above zero again, by {@link System#nanoTime}. */
+  private final AtomicLong spentUntil = new AtomicLong(System.nanoTime() - SAVED_NANOS);
+
   /**
-   * A part that comes back as its base class.
-   *
-   * @param field one of the subclass that holds a value; null if it has none
-   * @param isCovered whether an {@code equals} hides the loss
+   * @param json null if the codec is an embedder's
    */
-  record Subclass(
-      String where, Object put, Object back, @Nullable String field, boolean isCovered) {
-    String describe() {
-      return (where.isEmpty() ? "it" : "its field '" + where + "'")
-          + " is a "
-          + name(put.getClass())
-          + ", but comes back as a "
-          + name(back.getClass())
-          + (field == null ? "" : ", without '" + field + "'");
+  public HiddenLosses(
+      String kind,
+      Function<V, byte[]> encoder,
+      Function<byte[], V> decoder,
+      @Nullable JacksonCodec<V> json) {
+    this.kind = kind;
+    this.encoder = encoder;
+    this.decoder = decoder;
+    this.json = json;
+    this.shapes = json == null ? Shapes.OF_ANY_CODEC : json.mapping().shapes();
+  }
+
+  private boolean hasBudget() {
+    return System.nanoTime() - spentUntil.get() >= 0;
+  }
+
+  private void spend(int bytes) {
+    long earliest = System.nanoTime() - SAVED_NANOS;
+    long cost = (bytes + BYTES_PER_PUT) * NANOS_PER_BYTE;
+    spentUntil.updateAndGet(until -> (until - earliest < 0 ? earliest : until) + cost);
+  }
+
+  /** Examines a value that is stored, and what its bytes decode to. */
+  public void afterRoundTrip(V value, V decoded, int bytes) {
+    try {
+      if (json != null && !TransparentTypes.contain(value.getClass()) && hasBudget()) {
+        spend(bytes);
+        warnOfLosses(json.type(), value, decoded, bytes);
+      }
+    } catch (Throwable e) { // no check may end the writer
+      LOG.debug("cannot examine a put of the kind {}", kind, e);
     }
+  }
 
-    String remedy() {
-      String base = name(back.getClass());
-      return TransparentTypes.isOfJdk(back.getClass())
-          ? "declare the subclass, or put a plain " + base
-          : "annotate " + base + " with @JsonTypeInfo and @JsonSubTypes, or put a plain " + base;
+  private void warnOfLosses(Class<?> type, V value, V decoded, int bytes) {
+    Inventory back = Inventory.of(decoded, type, shapes, bytes, null);
+    Inventory put = Inventory.of(value, type, shapes, bytes, back);
+    LostSubclass.between(put, back).forEach(one -> LossWarnings.subclass(kind, one));
+    if (!lacking(put, back).isEmpty()) {
+      var unused = encoder.apply(decoded); // a getter may fill its field, as it has in the value
+      back = Inventory.of(decoded, type, shapes, bytes, null);
+      lacking(Inventory.of(value, type, shapes, bytes, back), back)
+          .forEach(field -> LossWarnings.field(kind, field));
     }
+  }
 
-    private static String name(Class<?> type) {
-      return type.isAnonymousClass() ? type.getName() : type.getSimpleName();
+  /** The fields in which one holds something that the other does not. */
+  private static List<String> lacking(Inventory one, Inventory other) {
+    return one.fields.entrySet().stream()
+        .filter(it -> it.getKey() != null)
+        .filter(it -> !other.in(it.getKey()).marks.containsAll(it.getValue().marks))
+        .map(it -> name(it.getKey()))
+        .toList();
+  }
+
+  private static String name(@Nullable Field field) {
+    return field == null ? "" : field.getName();
+  }
+
+  /**
+   * Examines a value that equals the stored one. It must be stored all the same if it differs, and
+   * a record's final {@code equals} may be what hides that. Any other update is dropped.
+   */
+  public boolean mustBeStored(V value, V stored) {
+    boolean mayStore = false;
+    try {
+      if (TransparentTypes.contain(stored.getClass())) {
+        return false;
+      }
+      mayStore = hasFinalEquals(stored);
+      Optional<String> changed =
+          mayStore || hasBudget() ? changedField(value, stored) : Optional.empty();
+      if (!mayStore) {
+        changed.ifPresent(field -> LossWarnings.dropped(kind, field));
+      }
+      return mayStore && changed.isPresent();
+    } catch (Throwable e) { // no check may end the writer
+      LOG.debug("cannot examine a put of the kind {}", kind, e);
+      return mayStore;
     }
   }
 
-  private final List<Subclass> subclasses = new ArrayList<>();
-  private final List<String> fields = new ArrayList<>();
-
-  private HiddenLosses(Differences differences) {
-    super(differences);
+  /** Follows only what generated {@code equals} methods have just compared. */
+  private boolean hasFinalEquals(@Nullable Object part) {
+    if (part instanceof Record) {
+      OwnEquals own = OwnEquals.of(part.getClass());
+      if (own == OwnEquals.NONE) {
+        for (Slot slot : shapes.get(part.getClass()).nested()) {
+          if (hasFinalEquals(slot.in(part))) {
+            return true;
+          }
+        }
+      }
+      return own == OwnEquals.FINAL;
+    } else if (part == null || shapes.get(part.getClass()).isBean()) {
+      return false;
+    } else if (part instanceof Optional<?> some) {
+      return hasFinalEquals(some.orElse(null));
+    } else if (part instanceof Map<?, ?> map) {
+      return hasFinalEquals(map.keySet()) || hasFinalEquals(map.values());
+    }
+    return part instanceof Collection<?> all && all.stream().anyMatch(this::hasFinalEquals);
   }
 
-  static HiddenLosses between(Object put, @Nullable Object back, Differences differences) {
-    HiddenLosses found = new HiddenLosses(differences);
-    found.run(put, back);
-    return found;
-  }
-
-  boolean isEmpty() {
-    return subclasses.isEmpty() && fields.isEmpty();
-  }
-
-  /** A subclass whose field would be lost, and that only an {@code equals} saves from a refusal. */
-  Optional<Subclass> toRefuse() {
-    for (Subclass one : subclasses) {
-      if (one.isCovered() && one.field() != null && losesData(one)) {
-        return Optional.of(one);
+  /** Compares what readers would get. The name is empty if only the bytes show the change. */
+  private Optional<String> changedField(V value, V stored) {
+    byte[] before = encoder.apply(stored); // the stored bytes may have unknown fields
+    byte[] put = encoder.apply(value);
+    boolean same = Arrays.equals(put, before);
+    V decoded = same ? stored : decoder.apply(put);
+    if (hasBudget()) {
+      spend(put.length);
+      if (json != null) {
+        warnOfLosses(json.type(), value, decoded, put.length);
       }
     }
-    return Optional.empty();
+    byte[] after = same ? before : encoder.apply(decoded);
+    if (Arrays.equals(after, before)) {
+      return Optional.empty();
+    }
+    Inventory now = Inventory.of(decoded, Object.class, shapes, after.length, null);
+    Inventory old = Inventory.of(stored, Object.class, shapes, before.length, null);
+    Optional<String> field = differing(now, old).or(() -> differing(old, now));
+    // Otherwise the bytes decide, unless ids of objects, a set's order or a salt explain them.
+    return field.isPresent()
+            || now.sharesObjects
+            || old.sharesObjects
+            || isReordering(after, before)
+            || !Arrays.equals(before, encoder.apply(stored))
+        ? field
+        : Optional.of("");
   }
 
-  /** A subclass that explains why the value is refused anyway. */
-  Optional<Subclass> toBlame() {
-    return subclasses.stream().filter(this::losesData).findFirst();
+  private static Optional<String> differing(Inventory one, Inventory other) {
+    boolean rearranged = !one.hasCycle && !other.hasCycle && one.in(null).sum != other.in(null).sum;
+    return lacking(one, other).stream()
+        .findFirst()
+        .or(
+            () ->
+                one.fields.keySet().stream()
+                    .filter(field -> rearranged && one.in(field).sum != other.in(field).sum)
+                    .map(HiddenLosses::name)
+                    .findFirst());
   }
 
-  private boolean losesData(Subclass one) {
-    return differences.despiteEquals("", one.put(), one.back()) != null;
-  }
-
-  void warn(String kind) {
-    subclasses.forEach(one -> LossWarnings.subclass(kind, one));
-    fields.forEach(field -> LossWarnings.field(kind, field));
-  }
-
-  @Override
-  void unequal(@Nullable Object put, @Nullable Object back, OwnEquals cover) {
-    boolean plain = put instanceof Boolean || put instanceof String || put instanceof Enum;
-    boolean certain = plain && back != null && put != null && put.getClass() == back.getClass();
-    if (certain || differences.find("", put, back) != null) {
-      fields.add(where());
-    }
-  }
-
-  @Override
-  void subclass(Object put, Object back, OwnEquals cover) {
-    String lost = null;
-    for (Slot slot : slotsOf(put)) {
-      if (lost == null
-          && (slot.role() == Role.EXPECTED || slot.role() == Role.CONSTANT)
-          && !slot.field().getDeclaringClass().isInstance(back)
-          && holdsValue(slot, slot.in(put))) {
-        lost = slot.field().getName();
-      }
-    }
-    subclasses.add(new Subclass(where(), put, back, lost, cover != OwnEquals.NONE));
-  }
-
-  private static boolean holdsValue(Slot slot, @Nullable Object value) {
-    return !Objects.equals(value, slot.unset())
-        && !Differences.isEmpty(value)
-        && !Optional.empty().equals(value);
-  }
-
-  /** Another implementation, or a map for an {@code Object}, may well hold the same. */
-  @Override
-  void otherClass(Object put, Object back, OwnEquals cover) {
-    if (!differences.isSame(put, back)) {
-      fields.add(where());
-    }
-  }
-
-  @Override
-  void field(Slot slot, Object put, Object back, OwnEquals cover) {
-    if (slot.isExempt()) {
-      return;
-    }
-    Object before = slot.in(put);
-    Object after = slot.in(back);
-    if (slot.isTransparent() && Objects.equals(before, after)) {
-      return;
-    }
-    boolean unset = Objects.equals(after, slot.unset());
-    if (unset ? !holdsValue(slot, before) : slot.role() == Role.CONSTANT) {
-      return; // omitted by @JsonInclude; or set anew by the constructor, as a time of loading is
-    }
-    if (Objects.equals(before, slot.unset()) && slot.hasGetterThatAgrees(put, back)) {
-      return; // nothing was put, and the getter supplies a default
-    }
-    MeantFields.Meant meant = slot.meant();
-    if (meant != null && (unset || after instanceof AtomicReference)) { // as Lombok's lazy getter
-      after = meant.afterGetter(back);
-    }
-    walk(before, after, cover);
+  private static boolean isReordering(byte[] some, byte[] other) {
+    byte[][] sorted = {some.clone(), other.clone()};
+    Arrays.sort(sorted[0]);
+    Arrays.sort(sorted[1]);
+    return Arrays.equals(sorted[0], sorted[1]);
   }
 }

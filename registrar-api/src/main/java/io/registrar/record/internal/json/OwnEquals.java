@@ -18,12 +18,26 @@ enum OwnEquals {
   /** A record's own, which is final as the generated one is. */
   FINAL;
 
+  private static final ClassValue<OwnEquals> KNOWN =
+      new ClassValue<>() {
+        @Override
+        protected OwnEquals computeValue(Class<?> type) {
+          return find(type);
+        }
+      };
+
   static OwnEquals of(Class<?> type) {
+    return KNOWN.get(type);
+  }
+
+  private static OwnEquals find(Class<?> type) {
     Method equals;
     try {
       equals = type.getMethod("equals", Object.class);
     } catch (NoSuchMethodException e) {
       return NONE; // an interface
+    } catch (LinkageError e) { // another method names a class that is absent
+      return !type.isRecord() ? ORDINARY : isGenerated(type) ? NONE : FINAL;
     }
     if (equals.getDeclaringClass() == Object.class) {
       return NONE;
@@ -32,11 +46,6 @@ enum OwnEquals {
       return ORDINARY;
     }
     return isGenerated(type) ? NONE : FINAL;
-  }
-
-  /** Of two that lie within each other, the outer one decides what a comparison sees. */
-  OwnEquals or(OwnEquals inner) {
-    return this == NONE ? inner : this;
   }
 
   /**

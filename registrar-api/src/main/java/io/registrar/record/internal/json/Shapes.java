@@ -1,9 +1,14 @@
 package io.registrar.record.internal.json;
 
+import com.fasterxml.jackson.annotation.JsonIdentityReference;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -11,53 +16,52 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
-/** What a {@link FieldWalk} needs to know of an embedder's class. Never ask for one of the JDK. */
+/** What the checks of puts know of an embedder's class. Each class is asked once. */
 final class Shapes extends ClassValue<Shapes.Shape> {
-  /**
-   * @param isContainer whether a module maps it as a collection, so that its fields mean nothing
-   */
-  record Shape(OwnEquals ownEquals, boolean isContainer, List<Slot> slots) {}
+  /** For an embedder's own codec, which may store any field. */
+  static final Shapes OF_ANY_CODEC = new Shapes(null, null);
 
-  enum Role {
-    /** It is written, or callers can see it, so readers expect it. */
-    EXPECTED,
-    /** It is private and final, so the constructor may set it anew. */
-    CONSTANT,
-    /** An annotation omits it, or gives it a form of its own. */
-    ANNOTATED,
-    /** It is transient, or private and mutable. */
-    CACHE
+  /**
+   * @param isBean false for a class of the JDK, a container, and one that cannot be examined
+   * @param nested the slots that can hold a subclass, or a class with its own {@code equals}
+   */
+  record Shape(boolean isBean, List<Slot> slots, List<Slot> nested) {
+    static final Shape NO_BEAN = new Shape(false, List.of(), List.of());
+  }
+
+  /** How much of a field readers expect back, and so how far the checks look into it. */
+  enum Reach {
+    /** It is a cache. */
+    NONE,
+    /** Only whether it is set: it is private and final, so the constructor may set it anew. */
+    PRESENCE,
+    /** Its scalars, also in the JDK's containers. It is not written, or in a form of its own. */
+    SCALARS,
+    /** Also its objects, but no container of the embedder's, which a serializer may never read. */
+    OBJECTS,
+    /** All that it holds, which Jackson reads anyway. */
+    ALL
   }
 
   /**
    * @param unset null, 0 or false
-   * @param meant null unless the field is one of {@link MeantFields}
-   * @param getter null unless the field is written through one
+   * @param declared the class of its innermost content
+   * @param mayRefuse whether a loss here refuses a put; elsewhere programs may rely on the loss
    */
   record Slot(
       Field field,
-      Role role,
-      boolean isTransparent,
+      Reach reach,
+      boolean isWritten,
+      boolean mayRefuse,
       @Nullable Object unset,
-      MeantFields.@Nullable Meant meant,
-      @Nullable AnnotatedMethod getter) {
-    /** Whether readers cannot expect it back as it was put. */
-    boolean isExempt() {
-      return role == Role.ANNOTATED || role == Role.CACHE;
-    }
-
-    boolean hasGetterThatAgrees(Object one, Object other) {
-      return getter != null
-          && getter.getAnnotated().trySetAccessible()
-          && Objects.deepEquals(getter.getValue(one), getter.getValue(other));
-    }
-
+      Class<?> declared) {
     @Nullable Object in(Object owner) {
       try {
         return field.get(owner);
@@ -67,71 +71,129 @@ final class Shapes extends ClassValue<Shapes.Shape> {
     }
   }
 
-  private final SerializationConfig config;
-  private final MeantFields meant;
+  private final @Nullable ObjectMapper mapper;
+  private final @Nullable MeantFields meant;
 
-  Shapes(SerializationConfig config, MeantFields meant) {
-    this.config = config;
+  Shapes(@Nullable ObjectMapper mapper, @Nullable MeantFields meant) {
+    this.mapper = mapper;
     this.meant = meant;
   }
 
   @Override
   protected Shape computeValue(Class<?> type) {
-    JavaType mapped = config.constructType(type);
-    if (mapped.isContainerType()
-        || mapped.isReferenceType()
-        || Iterable.class.isAssignableFrom(type)) {
-      return new Shape(OwnEquals.NONE, true, List.of());
+    if (TransparentTypes.isOfJdk(type) || type.isArray() || Enum.class.isAssignableFrom(type)) {
+      return Shape.NO_BEAN;
     }
-    List<BeanPropertyDefinition> written =
-        config.introspect(mapped).findProperties().stream()
-            .filter(BeanPropertyDefinition::couldSerialize)
-            .toList();
-    Set<Field> candidates = new HashSet<>();
-    meant.notLeftOut(type).forEach(it -> candidates.add(it.field().getAnnotated()));
+    try {
+      return mapper == null || meant == null ? ofFields(type) : ofJson(type, mapper, meant);
+    } catch (JsonMappingException | RuntimeException | LinkageError e) {
+      LoggerFactory.getLogger(Shapes.class).debug("cannot examine {}", type, e);
+      return Shape.NO_BEAN;
+    }
+  }
+
+  private static Shape bean(List<Slot> slots) {
+    return new Shape(
+        true,
+        slots,
+        slots.stream()
+            .filter(it -> it.reach().compareTo(Reach.OBJECTS) >= 0)
+            .filter(it -> !TransparentTypes.contain(it.field()))
+            .toList());
+  }
+
+  private static Shape ofFields(Class<?> type) {
+    if (Iterable.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
+      return Shape.NO_BEAN;
+    }
     List<Slot> slots = new ArrayList<>();
-    for (Class<?> at = type; at != null && !TransparentTypes.isOfJdk(at); at = at.getSuperclass()) {
+    for (Class<?> at = type; !TransparentTypes.isOfJdk(at); at = at.getSuperclass()) {
       for (Field field : at.getDeclaredFields()) {
-        if (!Modifier.isStatic(field.getModifiers())
-            && !field.getName().contains("$")
-            && field.trySetAccessible()) {
-          slots.add(slot(type, field, candidates.contains(field), propertyOf(field, written)));
+        boolean kept = (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0;
+        if (kept && !field.getName().contains("$") && field.trySetAccessible()) {
+          slots.add(new Slot(field, Reach.OBJECTS, true, false, unset(field), Object.class));
         }
       }
     }
-    return new Shape(OwnEquals.of(type), false, List.copyOf(slots));
+    return bean(slots);
   }
 
-  private Slot slot(
-      Class<?> owner, Field field, boolean isCandidate, Optional<BeanPropertyDefinition> written) {
-    MeantFields.Meant known =
-        meant.get(owner).stream()
-            .filter(it -> it.field().getAnnotated().equals(field))
-            .findAny()
-            .orElse(null);
-    Role role;
-    if (!isCandidate) {
-      role = Modifier.isTransient(field.getModifiers()) ? Role.CACHE : Role.ANNOTATED;
-    } else if (written.isPresent() || (known != null && known.exposed())) {
-      role = Role.EXPECTED;
-    } else {
-      role = known != null ? Role.CONSTANT : Role.CACHE;
+  private static Shape ofJson(Class<?> type, ObjectMapper mapper, MeantFields meant)
+      throws JsonMappingException {
+    JavaType mapped = mapper.constructType(type);
+    Set<String> names = new HashSet<>();
+    boolean ownForm = true;
+    if (mapper.getSerializerProviderInstance().findValueSerializer(mapped)
+        instanceof BeanSerializerBase serializer) {
+      ownForm = false;
+      serializer.properties().forEachRemaining(it -> names.add(it.getName()));
     }
-    Object unset = Array.get(Array.newInstance(field.getType(), 1), 0);
-    return new Slot(
-        field,
-        role,
-        TransparentTypes.contain(field),
-        unset,
-        known,
-        written.map(BeanPropertyDefinition::getGetter).orElse(null));
+    boolean iterable = Iterable.class.isAssignableFrom(type);
+    if (ownForm && (iterable || mapped.isContainerType() || mapped.isReferenceType())) {
+      return Shape.NO_BEAN;
+    }
+    BeanDescription bean = mapper.getSerializationConfig().introspect(mapped);
+    Set<Field> ordinary = new HashSet<>();
+    meant.notLeftOut(type).forEach(it -> ordinary.add(it.field().getAnnotated()));
+    List<Slot> slots = new ArrayList<>();
+    for (MeantFields.Meant one : meant.notIgnored(type)) {
+      AnnotatedField annotated = one.field();
+      Field field = annotated.getAnnotated();
+      Optional<BeanPropertyDefinition> property = propertyOf(field, bean.findProperties());
+      boolean written = property.filter(it -> names.contains(it.getName())).isPresent();
+      boolean constant = Modifier.isFinal(field.getModifiers());
+      boolean plain = ordinary.contains(field);
+      if (!(written || one.exposed() || constant) || !isReadable(field)) {
+        continue;
+      }
+      boolean anyGetter = annotated.getType().isMapLikeType() && bean.findAnyGetter() != null;
+      Reach reach;
+      if (property.map(BeanPropertyDefinition::findReferenceType).stream()
+          .anyMatch(it -> it.isBackReference())) {
+        reach = Reach.NONE;
+      } else if (!written && !one.exposed()) {
+        reach = Reach.PRESENCE;
+      } else if (one.hasOwnForm() || annotated.hasAnnotation(JsonIdentityReference.class)) {
+        reach = Reach.SCALARS;
+      } else if (written) {
+        reach = Reach.ALL;
+      } else if (ownForm || anyGetter) {
+        reach = Reach.OBJECTS;
+      } else { // a private field that only its own class can set is as good as derived
+        boolean data =
+            constant || one.settable() || one.isHalfIgnored() || field.getType() == boolean.class;
+        reach = data ? Reach.SCALARS : Reach.NONE;
+      }
+      JavaType content = annotated.getType();
+      for (int depth = 0; depth < 9 && content.getContentType() != null; depth++) {
+        content = content.getContentType();
+      }
+      slots.add(
+          new Slot(field, reach, written, plain && !iterable, unset(field), content.getRawClass()));
+    }
+    return bean(slots);
+  }
+
+  /** Jackson makes the call, because a module may open its package to Jackson alone. */
+  private static boolean isReadable(Field field) {
+    try {
+      ClassUtil.checkAndFixAccess(field, true);
+      return true;
+    } catch (IllegalArgumentException closedModule) {
+      return false;
+    }
+  }
+
+  private static @Nullable Object unset(Field field) {
+    return Array.get(Array.newInstance(field.getType(), 1), 0);
   }
 
   /** A getter may have another name than its field, as {@code getItem} for {@code mItem}. */
   private static Optional<BeanPropertyDefinition> propertyOf(
-      Field field, List<BeanPropertyDefinition> written) {
+      Field field, List<BeanPropertyDefinition> properties) {
     String name = field.getName().toLowerCase(Locale.ROOT);
-    return written.stream()
+    return properties.stream()
+        .filter(BeanPropertyDefinition::couldSerialize)
         .filter(
             property ->
                 property.hasField()

@@ -17,16 +17,20 @@ import java.util.stream.Stream;
 /**
  * Recognises the types in which {@code equals} overlooks nothing, and no subclass can stand for its
  * base: scalars, records with a generated {@code equals}, sealed interfaces of those, and their
- * containers. A value of such a <em>transparent</em> type needs no {@link FieldWalk}.
+ * containers. A value of such a <em>transparent</em> type needs no {@link Inventory}.
  */
-public final class TransparentTypes {
+final class TransparentTypes {
   private static final ClassLoader JDK_LOADER = ClassLoader.getPlatformClassLoader();
 
   private static final ClassValue<Boolean> CLASSES =
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-          return new TransparentTypes().hasClass(type);
+          try {
+            return new TransparentTypes().hasClass(type);
+          } catch (LinkageError | TypeNotPresentException e) {
+            return false; // a field names a class that is absent
+          }
         }
       };
 
@@ -35,7 +39,7 @@ public final class TransparentTypes {
 
   private TransparentTypes() {}
 
-  public static boolean contain(Class<?> type) {
+  static boolean contain(Class<?> type) {
     return CLASSES.get(type);
   }
 
