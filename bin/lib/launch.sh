@@ -33,7 +33,7 @@ launch() {
   class_path=$jar:$more/*${REGISTRAR_CLASSPATH:+:$REGISTRAR_CLASSPATH}
   # Java itself ends a server whose heap is full, with status 3: the error may be caught anywhere, and leave it half alive.
   case $module in
-    reference-master | scheduler) farewell="echo $module: out of memory, raise -Xmx in REGISTRAR_JAVA_OPTS >&2" ;;
+    reference-master | scheduler) farewell="echo $(error_priority '\<3\>')$module: out of memory, raise -Xmx in REGISTRAR_JAVA_OPTS >&2" ;;
     *) farewell= ;;
   esac
   # Netty and LevelDB use sun.misc.Unsafe; Java 17 accepts that permission as a property only. No program needs a time
@@ -103,11 +103,17 @@ train() {
   mkdir "$wanted.new" || return 0
   # shellcheck disable=SC2086 # options and arguments are words
   nice -n 19 "$java" --enable-native-access=ALL-UNNAMED "-XX:ArchiveClassesAtExit=$wanted.new/classes" \
-    $java_options -cp "$jar" $training && mv "$wanted.new/classes" "$wanted"
+    $java_options -cp "$jar" $training &&
+    { sync "$wanted.new/classes" || sync; } && mv "$wanted.new/classes" "$wanted"
   rm -r "$wanted.new"
 }
 
+# Prints its argument if standard error is systemd's journal, which reads a line's priority from such a prefix.
+error_priority() {
+  [ -z "${JOURNAL_STREAM:-}" ] || [ "$JOURNAL_STREAM" != "$(stat -Lc %d:%i "/proc/$$/fd/2")" ] || printf %s "$1"
+}
+
 fail() {
-  echo "$(basename "$0"): $1" >&2
+  echo "$(error_priority '<3>')$(basename "$0"): $1" >&2
   exit 3
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +43,7 @@ final class StoreCheck {
   private final Path directory;
   private final OptionalLong acknowledged;
 
-  /** The manifest and logs that {@link #repair} truncates. */
+  /** The manifest, logs and tables that {@link #repair} truncates. */
   private final List<Tail> tails = new ArrayList<>();
 
   /** The tables that lack their {@link TablePadding}, which {@link #repair} adds. */
@@ -229,6 +231,10 @@ final class StoreCheck {
     byte[] table = Files.readAllBytes(file);
     if (table.length == size - TablePadding.BYTES) {
       unpadded.add(file);
+    } else if (table.length > size && isZeroFrom(table, (int) size)) {
+      // The native engine allocates ahead, and does not sync the cut at a table's end.
+      tails.add(new Tail(file, size, false));
+      table = Arrays.copyOf(table, (int) size);
     } else if (table.length != size) {
       throw damaged(file, "is damaged: it has " + table.length + " bytes instead of " + size);
     }
@@ -237,6 +243,10 @@ final class StoreCheck {
     } catch (MalformedException e) {
       throw damaged(file, "is damaged: it has " + e.getMessage());
     }
+  }
+
+  private static boolean isZeroFrom(byte[] bytes, int from) {
+    return IntStream.range(from, bytes.length).allMatch(at -> bytes[at] == 0);
   }
 
   /** Returns the sequence number expected of the next write in a later log; 0 if not yet known. */

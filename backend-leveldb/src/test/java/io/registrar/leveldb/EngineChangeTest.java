@@ -10,6 +10,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -53,6 +54,27 @@ class EngineChangeTest {
         assertThat(TestStores.drain(snapshot)).isEqualTo(contents);
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"java", "native"})
+  void aTableThatAPowerCutLeftWithItsUnusedSpaceOpensComplete(String engine) throws Exception {
+    Path table = requireNonNull(miscounted());
+    TestStores.open(work).close();
+    byte[] allocated = Arrays.copyOf(Files.readAllBytes(table), 65_536);
+    Files.write(table, allocated);
+
+    storeCompactedByTheJavaEngineOpensComplete(engine);
+  }
+
+  @Test
+  void otherBytesAfterATableAreDamage() throws Exception {
+    Path table = requireNonNull(miscounted());
+    TestStores.open(work).close();
+    Files.write(table, new byte[] {0, 1, 0}, StandardOpenOption.APPEND);
+
+    assertThatThrownBy(() -> StoreCheck.run(table.getParent()))
+        .isInstanceOf(DamagedException.class);
   }
 
   @Test

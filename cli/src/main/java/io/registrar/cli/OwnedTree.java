@@ -1,8 +1,10 @@
 package io.registrar.cli;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.READ;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -25,6 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OwnedTree {
   private static final Logger LOG = LoggerFactory.getLogger(OwnedTree.class);
+  private static final Path ITSELF = Path.of(".");
 
   private final Path top;
   private final PosixFileAttributes original;
@@ -33,7 +36,7 @@ final class OwnedTree {
 
   @FunctionalInterface
   private interface Visitor {
-    void visit(Path path, PosixFileAttributeView file) throws IOException;
+    void visit(Path path, SecureDirectoryStream<Path> parent, Path name) throws IOException;
   }
 
   /** Reads the tree at a real path. */
@@ -43,7 +46,7 @@ final class OwnedTree {
     try (SecureDirectoryStream<Path> directory = open(top)) {
       original = view(directory).readAttributes();
       for (Path entry : directory) {
-        visitRootFiles(directory, entry, (path, file) -> before.add(path));
+        visitRootFiles(directory, entry, (path, parent, name) -> before.add(path));
       }
     }
   }
@@ -63,13 +66,13 @@ final class OwnedTree {
     try (SecureDirectoryStream<Path> directory = open(top)) {
       for (Path entry : directory) {
         Set<Path> files = new HashSet<>();
-        visitRootFiles(directory, entry, (path, file) -> files.add(path));
+        visitRootFiles(directory, entry, (path, parent, name) -> files.add(path));
         if (!before.containsAll(files)) {
-          visitRootFiles(directory, entry, (path, file) -> restoreOwner(file));
+          visitRootFiles(directory, entry, (path, parent, name) -> restoreOwner(parent, name));
         }
       }
       if (view(directory).getOwner().equals(root)) { // 'log recover' replaces the directory itself
-        restoreOwner(view(directory));
+        restoreOwner(directory, ITSELF);
       }
     }
   }
@@ -79,9 +82,14 @@ final class OwnedTree {
     return "chown -R " + original.owner().getName() + ":" + original.group().getName() + " " + top;
   }
 
-  private void restoreOwner(PosixFileAttributeView file) throws IOException {
+  /** Syncs the change, or a power cut could leave a file that the master cannot open. */
+  private void restoreOwner(SecureDirectoryStream<Path> parent, Path name) throws IOException {
+    PosixFileAttributeView file = view(parent, name);
     file.setGroup(original.group());
     file.setOwner(original.owner());
+    try (var channel = (FileChannel) parent.newByteChannel(name, Set.of(READ, NOFOLLOW_LINKS))) {
+      channel.force(true);
+    }
   }
 
   /** Visits children first, so that a directory stays root's until its contents are done. */
@@ -89,9 +97,7 @@ final class OwnedTree {
       throws IOException {
     Path name = path.getFileName();
     try {
-      PosixFileAttributeView file =
-          parent.getFileAttributeView(name, PosixFileAttributeView.class, NOFOLLOW_LINKS);
-      PosixFileAttributes found = file.readAttributes();
+      PosixFileAttributes found = view(parent, name).readAttributes();
       if (found.isDirectory()) {
         try (SecureDirectoryStream<Path> directory =
             parent.newDirectoryStream(name, NOFOLLOW_LINKS)) {
@@ -99,11 +105,11 @@ final class OwnedTree {
             visitRootFiles(directory, entry, visitor);
           }
           if (view(directory).getOwner().equals(root)) {
-            visitor.visit(path, view(directory));
+            visitor.visit(path, directory, ITSELF);
           }
         }
       } else if (found.isRegularFile() && found.owner().equals(root) && hasOneLink(path, found)) {
-        visitor.visit(path, file);
+        visitor.visit(path, parent, name);
       }
     } catch (NoSuchFileException e) {
       LOG.debug("a running master has deleted {}", path, e);
@@ -124,6 +130,10 @@ final class OwnedTree {
     try (SecureDirectoryStream<Path> parent = open(above)) {
       return parent.newDirectoryStream(directory.getFileName(), NOFOLLOW_LINKS);
     }
+  }
+
+  private static PosixFileAttributeView view(SecureDirectoryStream<Path> parent, Path name) {
+    return parent.getFileAttributeView(name, PosixFileAttributeView.class, NOFOLLOW_LINKS);
   }
 
   private static PosixFileAttributeView view(SecureDirectoryStream<Path> directory) {

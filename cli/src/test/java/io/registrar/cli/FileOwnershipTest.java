@@ -4,6 +4,7 @@ import static io.registrar.cli.RegistryLocation.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.registrar.fixture.disk.RealSyncs;
 import io.registrar.spi.Floor;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +86,15 @@ class FileOwnershipTest {
       Files.createFile(store.resolve("new"));
     }
     assertOwnedByService(work);
+  }
+
+  @Test
+  @Tag("slow")
+  void eachChangeOfOwnerIsSynced() throws Exception {
+    FileOwnership owner = FileOwnership.preserve(List.of(work));
+    Files.createFile(Files.createDirectory(work.resolve("store")).resolve("new"));
+
+    assertThat(RealSyncs.during(owner::close)).containsSubsequence("new", ".");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.registrar.internal;
 
 import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +27,9 @@ public final class Causes {
   /** The failure's message, or its class and root cause if it has none. */
   public static String message(Throwable failure) {
     String message = failure.getMessage();
+    if (failure instanceof AccessDeniedException denied && denied.getReason() == null) {
+      return message + ": access denied"; // its message is only the path
+    }
     return message == null ? describe(failure) : message;
   }
 

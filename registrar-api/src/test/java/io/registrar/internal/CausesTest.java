@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
 import org.junit.jupiter.api.Test;
 
 class CausesTest {
@@ -17,6 +18,12 @@ class CausesTest {
     assertThat(Causes.describe(new IOException("it failed: full", new IOException("full"))))
         .isEqualTo("it failed: full");
     assertThat(Causes.describe(new EOFException())).isEqualTo("EOFException");
+  }
+
+  @Test
+  void aDeniedAccessIsNamed() {
+    assertThat(Causes.message(new AccessDeniedException("/log/lock")))
+        .isEqualTo("/log/lock: access denied");
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.registrar.cli.credential;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.registrar.disk.SavedText;
@@ -67,11 +66,14 @@ record MastersFile(Path path) {
     List<String> lines = edit.apply(exists ? SavedText.lines(real) : List.of());
     Files.deleteIfExists(next);
     OwnerOnly.createFile(next);
-    Files.writeString(next, String.join("\n", lines) + "\n", WRITE, SYNC);
-    if (exists && OwnerOnly.hasModes(real)) {
-      copyOwnership(real, next);
-    } else if (exists) {
-      copyAcl(real, next);
+    Files.writeString(next, String.join("\n", lines) + "\n", WRITE);
+    try (FileChannel channel = FileChannel.open(next, WRITE)) {
+      if (exists && OwnerOnly.hasModes(real)) {
+        copyOwnership(real, next);
+      } else if (exists) {
+        copyAcl(real, next);
+      }
+      channel.force(true); // the owner too
     }
   }
 

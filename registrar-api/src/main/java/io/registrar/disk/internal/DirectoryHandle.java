@@ -34,15 +34,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of one directory. With a descriptor, which Java offers on Linux, every call reaches
- * that directory, whatever is at its path now. Without one, every call goes by the path.
+ * The files of one directory. With a descriptor, which Java offers on Linux with glibc, every call
+ * reaches that directory, whatever is at its path now. Without one, every call goes by the path.
  * Thread-safe.
  */
 public final class DirectoryHandle {
   private final Path path;
   private final @Nullable SecureDirectoryStream<Path> descriptor;
 
-  private DirectoryHandle(Path path, @Nullable SecureDirectoryStream<Path> descriptor) {
+  DirectoryHandle(Path path, @Nullable SecureDirectoryStream<Path> descriptor) {
     this.path = path;
     this.descriptor = descriptor;
   }
@@ -70,6 +70,15 @@ public final class DirectoryHandle {
 
   boolean hasDescriptor() {
     return descriptor != null;
+  }
+
+  /** Whether the descriptor fails for another reason than that its directory is deleted. */
+  boolean hasFailed() {
+    try {
+      return descriptor != null && !attributes(".").isDirectory();
+    } catch (IOException e) {
+      return !(e instanceof NoSuchFileException);
+    }
   }
 
   public FileChannel open(String name, OpenOption... options) throws IOException {

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A file that is created through the descriptor does not appear at the path.
  *   <li>The opened directory is deleted, and the one at the path has files that are not new.
+ *   <li>The descriptor fails, as that of a failed file system does. A new key above the path then
+ *       counts too.
  *   <li>Where there is no descriptor, the time of creation differs too.
  * </ul>
  *
@@ -46,7 +48,8 @@ public final class OpenedDirectory implements Closeable {
   /** The keys of the directories above, as they were at the opening, from the nearest upwards. */
   private final Map<Path, Optional<Object>> above = new LinkedHashMap<>();
 
-  private volatile DirectoryHandle handle;
+  /** A test lets it fail. */
+  volatile DirectoryHandle handle;
 
   /** What the path showed when it last led to the opened directory. A test renumbers it. */
   volatile BasicFileAttributes own;
@@ -160,6 +163,9 @@ public final class OpenedDirectory implements Closeable {
     if (closed) {
       return lastFound;
     }
+    if (handle.hasFailed()) {
+      return outermostChange().or(() -> Optional.of(path).filter(it -> hasNewKey()));
+    }
     if (there.isEmpty()) { // moved or deleted, unless a directory above it is another
       boolean exists = handle.hasDescriptor() && hasEntries();
       return exists ? outermostChange() : Optional.empty();
@@ -239,7 +245,7 @@ public final class OpenedDirectory implements Closeable {
   private static Optional<Object> keyOf(Path directory) {
     try {
       return attributesOf(directory).map(BasicFileAttributes::fileKey);
-    } catch (IOException e) {
+    } catch (IOException | SecurityException e) {
       return Optional.empty(); // as on a file system without keys
     }
   }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -56,6 +57,18 @@ public final class CallWatcher {
     Future<?> repeated = repeat(running, pause, task);
     tasks.add(repeated);
     return () -> cancel(repeated, running);
+  }
+
+  /**
+   * As {@link CompletableFuture#completeOnTimeout}, whose timer is shared with the application: one
+   * blocked callback there stops all its timeouts.
+   */
+  public <T> CompletableFuture<T> completeAfter(
+      Duration limit, CompletableFuture<T> future, T value) {
+    if (!future.isDone()) {
+      future.thenRun(every(limit.plusNanos(1), () -> future.complete(value))); // zero is no pause
+    }
+    return future;
   }
 
   @GuardedBy("this")

@@ -11,6 +11,7 @@ import io.registrar.spi.DurationText;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -55,12 +56,10 @@ public final class PendingRepair {
       throw new UnavailableException("another repair is waiting for the election; try again");
     }
     try {
-      CompletableFuture<?> waited =
-          outcome
-              .handle((done, failed) -> true)
-              .completeOnTimeout(false, election.toNanos(), TimeUnit.NANOSECONDS);
-      LeadingRegistrar.await(waited);
-      if (asked.compareAndSet(repair, null)) {
+      CountDownLatch ended = new CountDownLatch(1);
+      outcome.whenComplete((done, failed) -> ended.countDown());
+      if (!ended.await(election.toNanos(), TimeUnit.NANOSECONDS)
+          && asked.compareAndSet(repair, null)) {
         throw new UnavailableException(
             "nothing was changed: this master has not won the election within "
                 + DurationText.format(election)

@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -16,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The opened directory is {@code link/store}, and the link leads to {@code volume}. */
 @EnabledOnOs(OS.LINUX)
@@ -65,6 +72,36 @@ class OpenedDirectoryTest {
 
     linkTo("volume");
     assertThat(opened.another()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bare", "bare/store"})
+  @SuppressWarnings("unchecked")
+  void aFailedVolumeIsAnotherOnlyOnceItIsUnmounted(String mountPoint) throws IOException {
+    DirectoryHandle healthy = opened.handle;
+    Class<?>[] type = {SecureDirectoryStream.class};
+    InvocationHandler failing =
+        (proxy, method, arguments) ->
+            method.getName().equals("getFileAttributeView")
+                ? Proxy.newProxyInstance(
+                    null,
+                    new Class<?>[] {BasicFileAttributeView.class},
+                    Proxy.getInvocationHandler(proxy))
+                : fail();
+    opened.handle =
+        new DirectoryHandle(
+            store, (SecureDirectoryStream<Path>) Proxy.newProxyInstance(null, type, failing));
+    assertThat(opened.another()).isEmpty();
+
+    Files.createDirectories(root.resolve(mountPoint));
+    linkTo("bare");
+
+    assertThat(opened.another()).contains(link);
+    opened.handle = healthy;
+  }
+
+  private static Object fail() throws IOException {
+    throw new FileSystemException(".", null, "Input/output error");
   }
 
   @Test

@@ -2,7 +2,10 @@ package io.registrar.leader.foreign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.Registrar;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.LeaderEnd;
+import io.registrar.leader.LeaderListener;
 import io.registrar.memory.SharedMemory;
 import io.registrar.watch.Watch;
 import java.nio.file.Path;
@@ -30,6 +33,35 @@ class CloseOnTimeoutTest {
 
         assertThat(closed).succeedsWithin(LifeCycle.LONG);
         assertThat(elector.registrar()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void aBlockedTimeoutOfTheApplicationStopsNoLimitOfAHandover(@TempDir Path work) throws Exception {
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
+    timedOut.thenRun(released::join);
+    timedOut.completeOnTimeout(true, 1, TimeUnit.MILLISECONDS);
+    LeaderListener neverStops =
+        new LeaderListener() {
+          @Override
+          public void startLeading(Registrar registrar) {}
+
+          @Override
+          public void stopLeading(LeaderEnd end) {
+            released.join();
+          }
+        };
+    try (LeaderElector elector =
+        LeaderElector.on("memory", work, new SharedMemory()::open).listener(neverStops).start()) {
+      Registrar term = elector.awaitLead(LifeCycle.LONG);
+      try (Watch hold = elector.holdLead().orElseThrow()) {
+        elector.handOver();
+
+        assertThat(term.terminated()).succeedsWithin(LifeCycle.LONG);
+      } finally {
+        released.complete(true);
       }
     }
   }

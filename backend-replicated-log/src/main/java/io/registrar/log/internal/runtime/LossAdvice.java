@@ -73,7 +73,8 @@ final class LossAdvice {
             ? "keep the records of a member without a vote, such as a learner: follow \"Every"
                 + " voter is lost\""
             : "follow \"A lost majority\"")
-        + " in the runbook";
+        + " in the runbook. Members that were put back from snapshots may have led since, so keep"
+        + " the masters' copies before you stop them";
   }
 
   private static String count(Loss loss) {

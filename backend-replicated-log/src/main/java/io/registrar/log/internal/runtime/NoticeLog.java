@@ -35,7 +35,9 @@ final class NoticeLog {
                   + self.value()
                   + ". Stop that copy, and move its files aside before it starts again. If this"
                   + " master has just started, its disk was restored from an older copy, or it is"
-                  + " the clone. See \"A cloned machine\" in the runbook";
+                  + " the clone. See \"A cloned machine\" in the runbook. If a majority was restored,"
+                  + " those members may have led and acknowledged writes that only their masters'"
+                  + " memory still has: stop none of them, and see \"A lost majority\"";
         };
     LOG.warn(
         "the log's store is set aside ({}); its entries are fetched from the other members, if they have them. {}",

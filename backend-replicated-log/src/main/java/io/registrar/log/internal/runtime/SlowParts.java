@@ -106,7 +106,7 @@ final class SlowParts implements Runnable {
     return link(peer)
         + "a message has taken "
         + seconds(waited)
-        + " to arrive; check the link's bandwidth, and that member";
+        + " to arrive; check the link's bandwidth and MTU, and that member";
   }
 
   private String link(MemberId peer) {

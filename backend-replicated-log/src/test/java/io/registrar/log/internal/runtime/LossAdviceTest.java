@@ -31,7 +31,7 @@ class LossAdviceTest {
         .contains("learner", "Every voter is lost")
         .doesNotContain("A lost majority");
     assertThat(advice(new Loss(Finding.MAJORITY_LOST, TWO, ONE, List.of())))
-        .contains("A lost majority");
+        .contains("A lost majority", "may have led");
   }
 
   private static String advice(Loss loss) {

@@ -55,7 +55,7 @@ class SlowPartsTest {
         .hasSize(2)
         .anySatisfy(
             it -> assertThat(it).contains("and member 2", "0.4 s", "--log_election_timeout"))
-        .anySatisfy(it -> assertThat(it).contains("and member 3", "2.5 s", "bandwidth"));
+        .anySatisfy(it -> assertThat(it).contains("and member 3", "2.5 s", "bandwidth", "MTU"));
   }
 
   @Test

@@ -27,8 +27,6 @@ public final class ElectionLease {
   /** A campaign's last call to the storage may end a little after its timeout. */
   private static final Duration LATE_ANSWER = Duration.ofMillis(250);
 
-  private static final Duration EXPLAINS_WITHIN = Duration.ofMillis(100);
-
   private final Campaign campaign;
   private final Duration patience;
   private final PauseDetector pauseDetector;
@@ -87,7 +85,7 @@ public final class ElectionLease {
     }
   }
 
-  /** Completes just after {@link #lost}, with the reason, even if the storage hangs over that. */
+  /** Completes after {@link #lost}, with the reason, unless the storage hangs over that. */
   CompletableFuture<TermEnd> explained() {
     return explained;
   }
@@ -95,8 +93,6 @@ public final class ElectionLease {
   private void explain() {
     try {
       if (!isReleased()) {
-        explained.completeOnTimeout(
-            TermEnd.LEASE_LOST, EXPLAINS_WITHIN.toNanos(), TimeUnit.NANOSECONDS);
         held()
             .whyLost()
             .filter(why -> !why.isBlank())

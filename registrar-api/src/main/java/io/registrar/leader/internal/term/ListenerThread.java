@@ -11,7 +11,6 @@ import io.registrar.leader.LeaderListener;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +90,7 @@ final class ListenerThread {
         isTask && tasksMayBeLate
             ? Optional.empty()
             : Optional.of(TermEnd.fault("in the master", new IllegalStateException(late)));
-    return stopped.completeOnTimeout(ifLate, limit.toNanos(), TimeUnit.NANOSECONDS);
+    return inner.calls().watcher.completeAfter(limit, stopped, ifLate);
   }
 
   private void lead() {

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -74,13 +73,7 @@ public final class Shutdown {
   void awaitHolds(TermEnding ending) {
     Duration before = spent();
     long begun = System.nanoTime();
-    CompletableFuture<Boolean> holds = ending.awaitHolds();
-    CountDownLatch ended = new CountDownLatch(1);
-    holds.thenRun(ended::countDown);
-    // The future's own timeout never comes if this is the thread that serves such timeouts.
-    if (!Uninterruptibly.await(Deadline.after(TermEnding.FOR_HOLDS), ended::await)) {
-      holds.complete(false);
-    }
+    ending.awaitHolds().join();
     Duration waited = Duration.ofNanos(System.nanoTime() - begun);
     synchronized (this) {
       held = longer(held, waited);

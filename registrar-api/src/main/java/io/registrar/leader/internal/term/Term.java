@@ -4,6 +4,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.Termination;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.leading.TopPackage;
 import io.registrar.internal.standing.StandingCell;
@@ -26,6 +27,7 @@ public final class Term {
   private static final Logger LOG = LoggerFactory.getLogger(Term.class);
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
+  private static final Duration FOR_A_REASON = Duration.ofMillis(100);
 
   final TermEnding ending;
   private final Registrar registrar;
@@ -145,10 +147,14 @@ public final class Term {
   /** From now on, the term ends with its registrar or its lease. Does not block. */
   public void startMonitoring() {
     registrar.terminated().thenAccept(this::registrarEnded);
+    CallWatcher timer = TopPackage.access().behind(registrar).calls().watcher;
     lease.ifPresent(
         held -> {
           held.onRegained(this::confirm);
           held.lost().thenRun(ending::stopServing);
+          held.lost()
+              .thenRun(
+                  () -> timer.completeAfter(FOR_A_REASON, held.explained(), TermEnd.LEASE_LOST));
           held.explained().thenAccept(this::end);
         });
   }

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,7 +86,7 @@ final class TermEnding {
       asked = true;
     }
     releaseHold(this);
-    return holdsEnded.completeOnTimeout(false, FOR_HOLDS.toNanos(), TimeUnit.NANOSECONDS);
+    return registrar.calls().watcher.completeAfter(FOR_HOLDS, holdsEnded, false);
   }
 
   /**

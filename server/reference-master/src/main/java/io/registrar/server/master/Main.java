@@ -164,7 +164,8 @@ public final class Main {
 
   private static ExitCode fail(ExitCode code, Exception e) {
     if (code == ExitCode.USAGE) {
-      System.err.println(NAME + ": " + Causes.message(e)); // usage errors bypass the log
+      // Usage errors bypass the log.
+      System.err.println(JournalEncoder.error(NAME + ": " + Causes.message(e)));
     } else {
       LoggerFactory.getLogger(NAME).error(Causes.message(e));
     }

@@ -18,7 +18,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program in a process of its own. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -130,6 +134,31 @@ class MainTest {
     } finally {
       master.destroyForcibly();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @EnabledOnOs(OS.LINUX)
+  void linesHaveAPriorityOnlyIfTheJournalIsTheirStream(boolean own) throws Exception {
+    Path stream = own ? Files.createFile(directory.resolve("said")) : directory;
+    String id =
+        Files.getAttribute(stream, "unix:dev") + ":" + Files.getAttribute(stream, "unix:ino");
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      for (String port : List.of("none", Integer.toString(taken.getLocalPort()))) {
+        ProcessBuilder builder = command("--registry=in_memory", "--port=" + port);
+        builder.environment().put("JOURNAL_STREAM", id);
+
+        assertThat(builder.start().waitFor()).isNotZero();
+        assertThat(said().lines()).isNotEmpty().allMatch(line -> line.matches("<\\d>.*") == own);
+        assertThat(said().contains("<3>")).isEqualTo(own);
+      }
+    }
+  }
+
+  @Test
+  void eachLineOfAStackTraceHasThePriority() {
+    assertThat(JournalEncoder.prefixed(4, "failed\n\tat A\n<0>text\n"))
+        .isEqualTo("<4>failed\n<4>\tat A\n<4><0>text\n");
   }
 
   private static void hangUp(Process master) throws Exception {
