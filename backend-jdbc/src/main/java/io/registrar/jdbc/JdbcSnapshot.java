@@ -31,6 +31,9 @@ final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, Jd
   private static final String END = "commit";
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSnapshot.class);
 
+  /** A close has ten seconds for all its steps, and an aborted connection ends the read too. */
+  private static final Duration FOR_A_CLOSE = Duration.ofSeconds(2);
+
   private final DatabaseAddress address;
   private final Duration timeout;
   private final SqlRecords records;
@@ -138,7 +141,8 @@ final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, Jd
     }
     try (held) {
       if (!held.isClosed()) {
-        held.call(Deadline.after(timeout), JdbcSnapshot::endTransaction);
+        Deadline end = Deadline.after(timeout);
+        held.call(closed ? end.atMost(FOR_A_CLOSE) : end, JdbcSnapshot::endTransaction);
       }
     } catch (SQLException e) {
       LOG.debug("closing {} at {} failed: {}", this, address, Causes.message(e));

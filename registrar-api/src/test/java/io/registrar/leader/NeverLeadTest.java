@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Principal;
+import io.registrar.internal.ElectionCheck;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.ClosedException;
+import io.registrar.spi.Election;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.testing.ForwardingStorage;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +81,40 @@ class NeverLeadTest {
             .until(() -> worker.registrar().isPresent() && web.warnings().isEmpty());
       }
     }
+  }
+
+  /**
+   * The log's election goes on naming a leader, and tells of the failure only when it is checked.
+   */
+  @Test
+  void itReopensAStorageWhoseReplicaHasFailed() {
+    AtomicInteger opened = new AtomicInteger();
+    StorageSource source =
+        () -> {
+          boolean failed = opened.incrementAndGet() == 1;
+          return new ForwardingStorage(memory.open()) {
+            @Override
+            public Election election() throws StorageException {
+              return failed ? ofAFailedReplica(super.election()) : super.election();
+            }
+          };
+        };
+    try (var web = LeaderElector.on("memory", work, source).neverLead().start()) {
+      await().atMost(SOON).until(() -> opened.get() == 2 && web.health().isInOrder());
+    }
+  }
+
+  private static Election ofAFailedReplica(Election plain) {
+    return (Election)
+        Proxy.newProxyInstance(
+            Election.class.getClassLoader(),
+            new Class<?>[] {Election.class, ElectionCheck.class},
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("requireUsable")) {
+                throw new ClosedException("its replica has failed");
+              }
+              return method.invoke(plain, arguments);
+            });
   }
 
   @Test

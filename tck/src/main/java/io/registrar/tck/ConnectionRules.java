@@ -101,12 +101,28 @@ interface ConnectionRules extends RuleGroup {
   @Rule(
       value = "6.2",
       expects =
-          "opening a storage and closing a session harm no commit and no session, beside a rival or a network fault",
+          "opening and closing harm no commit and no session, beside a rival, during a network fault or after one",
       lookAt =
-          "a registry that is created without a condition, or left half made; a close that tidies up after an unknown outcome")
+          "a registry that is created without a condition, or left half made; an open that resets a guard; an open or a close that tidies up after a commit")
   default void rule_6_2_openingAndClosingAreHarmlessAtEveryExchange() throws Exception {
-    enumerate(
-        "opens and closes", SpiCall.OPEN.to(SpiCall.SESSION_CLOSE), EnumSet.allOf(Fate.class));
+    underTest().offeredConnection();
+    Set<SpiCall> calls = SpiCall.OPEN.to(SpiCall.SESSION_CLOSE);
+    calls.addAll(Set.of(SpiCall.ACQUIRE, SpiCall.COMMIT, SpiCall.COMMIT_MANY_KEYS));
+    if (underTest().openUnwrapped().capabilities().contains(Capability.ELECTION)) {
+      calls.add(SpiCall.CAMPAIGN_IN_VAIN);
+    }
+    enumerate("opens and closes", calls, EnumSet.allOf(Fate.class));
+  }
+
+  @Rule(
+      value = "6.1",
+      expects = "close ends within 10 seconds although the engine is silent",
+      lookAt =
+          "a goodbye, a rollback or a resignation without a timeout; timeouts of several steps that add up")
+  default void rule_6_1_closeEndsInTimeAtASilentEngine() throws Exception {
+    TimeoutTrials trials =
+        new TimeoutTrials(proxiedEngine(Optional.empty()), HistoryRules.SEED, time());
+    underTest().found("closes at a silent engine", trials.runCloses(underTest().openUnwrapped()));
   }
 
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -95,7 +95,9 @@ public final class ContractRules {
     reasons.put("4.3 a stalled snapshot", "needs an engine that hangs");
     reasons.put("5.3 after damage", "needs damage while a session is open");
     reasons.put("5.4 wording and prompt interrupts", "only a message and the flag are checked");
-    reasons.put("6.1 within 10 seconds", "needs an engine that hangs");
+    reasons.put(
+        "6.1 within 10 seconds",
+        "checked only behind the kit's proxy, and not beside a call that hangs");
     reasons.put("7.1 repair, stale copies", "needs control over the engine's copies");
     reasons.put("7.2 levels, foreign and inactive registries", "the registrar checks these");
     reasons.put("2.2 loss of a minority", "needs control over the storage's members");

@@ -1,10 +1,12 @@
 package io.registrar.tck;
 
 import io.registrar.spi.Batch;
+import io.registrar.spi.Capability;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import io.registrar.tck.fault.ChildJvm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,6 +31,23 @@ interface RecordRules extends RuleGroup {
     RegistryUnderTest.read(storage)
         .mustBe(
             RegistryContents.EMPTY.after(batch, version), "after all keys were written at once");
+  }
+
+  @Rule(
+      value = "1.1",
+      expects = "keys do not depend on the default charset of the process that writes them",
+      lookAt = "getBytes(), new String(bytes) and readers or writers that are given no charset")
+  default void rule_1_1_keysAreTheSameUnderAnotherDefaultCharset() throws Exception {
+    try (ChildJvm child = underTest().child(KeysProcess.class, "-Dfile.encoding=US-ASCII")) {
+      child.await("ok");
+    }
+    Storage storage = underTest().open();
+    if (storage.capabilities().contains(Capability.DURABLE)) {
+      RegistryContents found = RegistryUnderTest.read(storage);
+      found.mustBe(
+          RegistryContents.EMPTY.after(KeysProcess.batch(), found.version()),
+          "after a process with another default charset has written");
+    }
   }
 
   @Rule(

@@ -162,17 +162,22 @@ final class RegistryUnderTest {
   }
 
   ChildJvm child(Class<?> main, StorageTarget which) throws IOException {
-    return child(List.of(), main, which);
+    return child(List.of(), main, List.of(), which);
+  }
+
+  ChildJvm child(Class<?> main, String jvmOption) throws IOException {
+    return child(List.of(), main, List.of(jvmOption), target());
   }
 
   /** Starts the process through a launcher command; see {@link ChildJvm#startBy}. */
   ChildJvm child(List<String> launcher) throws IOException {
-    return child(launcher, TargetProcess.class, target());
+    return child(launcher, TargetProcess.class, List.of(), target());
   }
 
-  private ChildJvm child(List<String> launcher, Class<?> main, StorageTarget which)
+  private ChildJvm child(
+      List<String> launcher, Class<?> main, List<String> options, StorageTarget which)
       throws IOException {
-    ChildJvm child = ChildJvm.startBy(launcher, main, CHILD, List.of(), which.toArguments());
+    ChildJvm child = ChildJvm.startBy(launcher, main, CHILD, options, which.toArguments());
     children.add(child);
     CommitTrail.of(which).othersCommit();
     return child;

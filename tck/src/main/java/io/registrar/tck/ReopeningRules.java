@@ -42,9 +42,7 @@ interface ReopeningRules extends RuleGroup {
       lookAt = "how keys are written and read back")
   default void rule_6_2_everyKeyOfTheCorpusSurvivesARestart() throws Exception {
     underTest().requires(Capability.DURABLE, "nothing outlives the process");
-    Batch.Builder all = Batch.of(Samples.HEADER);
-    KeyCorpus.ids().forEach(id -> all.put(Samples.key(id), Samples.text(id)));
-    Batch batch = all.build();
+    Batch batch = KeysProcess.batch();
     RegistryContents expected;
     try (Storage storage = underTest().target().openSteadily()) {
       long version = RegistryUnderTest.commit(RegistryUnderTest.lead(storage), batch);

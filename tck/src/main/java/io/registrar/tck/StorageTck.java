@@ -65,6 +65,7 @@ public abstract class StorageTck
         LargeStepRules,
         ForgettingRules,
         IsolationRules,
+        NeighbourRules,
         SharedArrayRules,
         FailedWriteRules,
         HistoryRules {

@@ -8,6 +8,7 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -93,6 +94,13 @@ final class BrokenBatches {
     @Override
     String change(String id) {
       return new String(id.getBytes(StandardCharsets.US_ASCII), StandardCharsets.US_ASCII);
+    }
+  }
+
+  public static class EncodesKeysByDefault extends BrokenRecords.ChangesKeys {
+    @Override
+    String change(String id) {
+      return new String(id.getBytes(Charset.defaultCharset()), Charset.defaultCharset());
     }
   }
 

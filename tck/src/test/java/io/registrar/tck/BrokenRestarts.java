@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32;
 
 /** Storages with bugs in closing, reopening or handling corrupt files. */
@@ -113,6 +114,36 @@ final class BrokenRestarts {
       } catch (io.registrar.spi.InUseException e) {
         throw new io.registrar.spi.InUseException("the registry is in use, sorry");
       }
+    }
+  }
+
+  public static class SharesOnePool extends PlainStorageProvider {
+    private static final AtomicInteger POOL = new AtomicInteger();
+
+    @Override
+    protected PlainStore store(Path file) throws StorageException {
+      PlainStore opened = super.store(file);
+      int own = POOL.get();
+      return new PlainStore() {
+        @Override
+        public PlainContents read() throws StorageException {
+          return opened.read();
+        }
+
+        @Override
+        public void write(PlainContents contents) throws IOException {
+          if (POOL.get() != own) {
+            throw new IllegalStateException("the pool is closed");
+          }
+          opened.write(contents);
+        }
+
+        @Override
+        public void close() {
+          POOL.compareAndSet(own, own + 1);
+          opened.close();
+        }
+      };
     }
   }
 

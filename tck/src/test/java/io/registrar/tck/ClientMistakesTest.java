@@ -32,6 +32,8 @@ class ClientMistakesTest {
   private static final String TIMEOUTS = "rule_5_4_aTimeoutBoundsTheWholeCall";
   private static final String COMMITS = "rule_5_2_aCommitWhoseConnectionIsCutIsToldTruly";
   private static final String OPENS = "rule_6_4_opensThatFailAtTheNetworkLeakNothing";
+  private static final String CLOSES = "rule_6_1_closeEndsInTimeAtASilentEngine";
+  private static final String VISITS = "rule_6_2_openingAndClosingAreHarmlessAtEveryExchange";
   private static final ThreadLocal<ClientMistake> MISTAKE =
       ThreadLocal.withInitial(() -> ClientMistake.NONE);
 
@@ -50,8 +52,11 @@ class ClientMistakesTest {
     seconds = System.setProperty(ConnectionRules.SECONDS, "0");
     for (ClientMistake made : ClientMistake.values()) {
       switch (made) {
-        case NONE -> List.of(COMMITS, OPENS).forEach(test -> CORRECT.add(begin(made, test)));
+        case NONE ->
+            List.of(COMMITS, OPENS, CLOSES, VISITS).forEach(test -> CORRECT.add(begin(made, test)));
         case TRUSTS_A_COMPACTED_LOG -> BROKEN.put(made, begin(made, COMMITS));
+        case SAYS_GOODBYE_WITHOUT_A_TIMEOUT -> BROKEN.put(made, begin(made, CLOSES));
+        case OPEN_RESETS_THE_GUARD -> BROKEN.put(made, begin(made, VISITS));
         case REFUSED_OPEN_LEAVES_A_THREAD, CUT_OPEN_LEAVES_A_CONNECTION ->
             BROKEN.put(made, begin(made, OPENS));
         default -> BROKEN.put(made, begin(made, TIMEOUTS));
@@ -82,6 +87,8 @@ class ClientMistakesTest {
     "RESOLVES_WITH_A_NEW_TIMEOUT, 5.4, commit had not;was lost",
     "SHARES_ONE_LOCK, 5.4, acquire had not;commit had not;read had not;an earlier acquire;an earlier commit;an earlier read",
     "TRUSTS_A_COMPACTED_LOG, 5.2, that session commits again;FencedException",
+    "SAYS_GOODBYE_WITHOUT_A_TIMEOUT, 6.1, close with a session had not",
+    "OPEN_RESETS_THE_GUARD, 6.2, another storage is opened",
     "REFUSED_OPEN_LEAVES_A_THREAD, 6.4, grew in each;connector",
     "CUT_OPEN_LEAVES_A_CONNECTION, 6.4, grew in each;socket"
   })

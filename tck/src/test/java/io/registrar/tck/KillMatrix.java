@@ -20,6 +20,10 @@ final class KillMatrix {
     add("1.1", BrokenRecords.TrimsKeys.class, "spaces at a key's end are lost (a CHAR column)");
     add("1.1", BrokenRecords.DeletesByPrefix.class, "/ is a path: a/b is deleted with a");
     add("1.1", BrokenBatches.KeepsKeysInAscii.class, "bytes from 0x80 on become ?");
+    add(
+        "1.1",
+        BrokenBatches.EncodesKeysByDefault.class,
+        "keys are encoded with the default charset");
     add("1.1", BrokenBatches.CutsLongKeys.class, "keys are cut at 255 characters");
     add("1.2", BrokenRecords.TakesEmptyForAbsent.class, "an empty value is read as absent");
     add("1.2", BrokenRecords.CutsLongValues.class, "values are cut at 64 KiB");
@@ -170,6 +174,7 @@ final class KillMatrix {
         "6.1",
         BrokenRestarts.ClosesTheNextOne.class,
         "a second close frees another opening's lock");
+    add("6.1", BrokenRestarts.SharesOnePool.class, "one close ends the pool of all storages");
     add("6.1", BrokenChanges.LetsTheWaitingWait.class, "closing a feed does not wake its reader");
     add("6.2", BrokenRestarts.DeletesComeBack.class, "deletes are undone by a restart");
     add("6.2", BrokenRestarts.ForgetsTheHeader.class, "the header is lost by a restart");

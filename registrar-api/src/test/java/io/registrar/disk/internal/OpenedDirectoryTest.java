@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.registrar.fixture.disk.RealSyncs;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -15,6 +16,7 @@ import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,18 @@ class OpenedDirectoryTest {
     assertThat(store).isEmptyDirectory();
     assertThat(DirectoryHandle.byPath(foreign).names()).containsExactly("mark");
     assertThat(foreign.resolve("mark")).hasContent("foreign");
+  }
+
+  @Test
+  void aReplacedFileAndItsDirectoryAreSyncedThroughTheDescriptor() throws Exception {
+    List<String> synced =
+        RealSyncs.during(
+            () -> {
+              opened.files().replace("mark", "mark.new", UTF_8.encode("later"));
+              opened.files().sync();
+            });
+
+    assertThat(synced).containsSubsequence("mark.new", ".");
   }
 
   @Test

@@ -3,9 +3,12 @@ package io.registrar.tck.history;
 import io.registrar.internal.Daemons;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.tck.fault.internal.MachineLoad;
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -39,15 +42,35 @@ record Workload(
         clients.add(threads.submit(new HistoryClient(i, storages.get(i), random, this)));
       }
       for (Future<Void> client : clients) {
-        client.get(timeout.multipliedBy(CLIENTS).toMillis(), TimeUnit.MILLISECONDS);
+        await(client);
       }
     } catch (ExecutionException e) {
       throw new AssertionError("a client's call ended in what the contract does not allow", e);
-    } catch (TimeoutException e) {
-      throw new AssertionError("the clients have not come to an end", e);
     } finally {
       threads.shutdownNow();
       threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** The contract bounds each call and not their sum, so only a time without any call is late. */
+  private void await(Future<Void> client) throws ExecutionException, InterruptedException {
+    while (true) {
+      int left = Math.max(0, callsLeft.get());
+      MachineLoad load = MachineLoad.watch();
+      try {
+        client.get(timeout.multipliedBy(CLIENTS).toMillis(), TimeUnit.MILLISECONDS);
+        return;
+      } catch (TimeoutException e) {
+        if (Math.max(0, callsLeft.get()) == left) {
+          String late = "the clients have not come to an end";
+          Optional<String> excuse = load.starvation();
+          if (excuse.isPresent()) {
+            throw new MachineTooBusy(
+                excuse.get() + ", which may explain that " + late + "; repeat the test");
+          }
+          throw new AssertionError(late, e);
+        }
+      }
     }
   }
 

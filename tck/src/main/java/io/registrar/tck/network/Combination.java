@@ -42,11 +42,17 @@ record Combination(
     return state == StartState.RESTARTED || interference == Interference.ENGINE_RESTARTS;
   }
 
+  /** Whether its call or its interference opens or closes, so that rule 6.2 is at stake. */
+  boolean opensOrCloses() {
+    return call == SpiCall.OPEN || call == SpiCall.SESSION_CLOSE || interference.visits();
+  }
+
   /** Returns whether this combination can reveal something that no other one does. */
   boolean makesSense() {
     // Every trial ends with a rival and a retry anyway. An interference after the call therefore
-    // adds something only while a request is still held.
-    boolean ordered = !interference.followsTheCall() || fault.outlastsTheCall();
+    // adds something only while a request is still held, or if it is a visit.
+    boolean ordered =
+        !interference.followsTheCall() || fault.outlastsTheCall() || interference.visits();
     boolean happens =
         interference != Interference.NOTHING
             || fault.effect != Fate.Effect.WAITS
@@ -87,6 +93,8 @@ record Combination(
     if (call == SpiCall.OPEN || call == SpiCall.SESSION_CLOSE) {
       // These calls return no data, so any damage that they do shows up in other calls.
       return finding.of("6.2");
+    } else if (interference.visits()) {
+      return finding.of("6.2, " + String.join(", ", finding.rules()));
     }
     // A commit request that arrives after the call has returned also shows up in other calls.
     boolean late = state.holdsARequest() || (call.isACommit() && fault.outlastsTheCall());

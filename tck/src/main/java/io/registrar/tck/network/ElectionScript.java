@@ -93,6 +93,7 @@ final class ElectionScript implements TrialScript {
   public void interfere() {
     switch (combination.interference()) {
       case NOTHING, ENGINE_RESTARTS -> {}
+      case VISIT, THEN_VISIT -> stage.visit();
       case CLOSED -> stage.registry.close(far);
       case THEN_GOES_ON -> election.campaign(far, FAR, untilALeaseEnds());
       default -> election.campaign(near, RIVAL, untilALeaseEnds());

@@ -62,7 +62,8 @@ public final class FaultEnumeration {
   }
 
   /**
-   * Runs it, and says for the report how much was tried.
+   * Runs it, and says for the report how much was tried. If {@code OPEN} is among the calls, each
+   * trial opens or closes something, by its call or beside it.
    *
    * @throws AssertionError with the first combination that broke a rule
    * @throws MachineTooBusy if the minimum was not reached
@@ -124,6 +125,7 @@ public final class FaultEnumeration {
     return lanes.together(parts).stream()
         .flatMap(List::stream)
         .filter(it -> engine.allows(it) && it.restartsTheEngine() == restarts)
+        .filter(it -> restarts || it.opensOrCloses() == calls.contains(SpiCall.OPEN))
         .toList();
   }
 

@@ -16,10 +16,12 @@ enum Interference {
   FORGETS_THEN_COMMITS(
       "another session commits, the engine forgets the earlier versions, and that session commits again"),
   CLOSED("the storage is closed"),
+  VISIT("another storage is opened, read and closed"),
   ENGINE_RESTARTS("the engine is killed and started again"),
   THEN_RIVAL_ACQUIRES("after the call, another acquires"),
   THEN_RIVAL_COMMITS("after the call, another session acquires and commits"),
-  THEN_GOES_ON("after the call, its caller tries again");
+  THEN_GOES_ON("after the call, its caller tries again"),
+  THEN_VISIT("after the call, another storage is opened, read and closed");
 
   private final String words;
 
@@ -29,6 +31,10 @@ enum Interference {
 
   boolean followsTheCall() {
     return compareTo(THEN_RIVAL_ACQUIRES) >= 0;
+  }
+
+  boolean visits() {
+    return this == VISIT || this == THEN_VISIT;
   }
 
   boolean forgets() {

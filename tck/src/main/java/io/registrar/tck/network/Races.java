@@ -12,6 +12,8 @@ final class Races {
   static boolean include(Combination it) {
     if (it.restartsTheEngine()) {
       return withARestart(it);
+    } else if (it.interference().visits()) {
+      return withAVisit(it);
     } else if (it.call().isOfAnElection()) {
       return inAnElection(it);
     } else if (it.state() == StartState.USUAL) {
@@ -28,6 +30,17 @@ final class Races {
     return it.state().followsALargeCommit()
         && it.exchange().number() == 1
         && pausedFor(it, Interference.HOLDER_COMMITS);
+  }
+
+  /** An open or a close may tidy up what a commit has prepared, or has left after its fault. */
+  private static boolean withAVisit(Combination it) {
+    boolean last = it.exchange().fromTheEnd() == 0;
+    boolean lost = it.fault() == Fate.REQUEST_LOST || (last && it.fault() == Fate.REQUEST_LATE);
+    boolean afterALoss = lost && it.interference() == Interference.THEN_VISIT;
+    return it.state() == StartState.USUAL
+        && it.call().isACommit()
+        && (it.call() == SpiCall.COMMIT || last)
+        && (afterALoss || (last && pausedFor(it, Interference.VISIT)));
   }
 
   private static boolean inTheUsualState(Combination it) {

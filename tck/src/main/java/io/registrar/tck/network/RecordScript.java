@@ -216,6 +216,7 @@ final class RecordScript implements TrialScript {
           writers.commitNear(BatchKind.SMALL);
         }
       }
+      case VISIT, THEN_VISIT -> stage.visit();
       case CLOSED -> registry.close(stage.far());
       case THEN_GOES_ON -> {
         ObservedSession session = own;
@@ -238,7 +239,7 @@ final class RecordScript implements TrialScript {
     // A session stalled in a commit must not block an acquire (rule 3.4), so wait longer for that
     // acquire. Other calls are allowed to block.
     boolean suspended = call.isACommit() && combination.fault().effect == Fate.Effect.WAITS;
-    boolean slow = interference.forgets() || call == SpiCall.OPEN;
+    boolean slow = interference.forgets() || interference.visits() || call == SpiCall.OPEN;
     return SHORT_TIMEOUT.multipliedBy(
         suspended && interference.acquiresDuringTheCall() ? 25 : slow ? 4 : 2);
   }

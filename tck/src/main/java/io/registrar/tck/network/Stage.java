@@ -88,6 +88,13 @@ final class Stage implements AutoCloseable {
     }
   }
 
+  /** Opens a third storage, reads it and closes it, as a tool or another master does. */
+  void visit() {
+    Storage visitor = once(new AtomicReference<>(), target);
+    registry.read(visitor, TrialScript.LONG_TIMEOUT);
+    registry.close(visitor);
+  }
+
   /** Injects an outage into a commit of the far storage; returns whether that ended the session. */
   boolean leaveInDoubt(ObservedSession session, BatchKind size) {
     boolean injected = false;

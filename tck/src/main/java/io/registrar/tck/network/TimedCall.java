@@ -37,7 +37,7 @@ enum TimedCall {
   IDLE_MERGED_FEED("an idle merged feed's next"),
   CAMPAIGN_IN_VAIN("campaign while another leads");
 
-  private static final Candidate FAR = new Candidate("far", "http://127.0.0.1:1");
+  static final Candidate FAR = new Candidate("far", "http://127.0.0.1:1");
   private static final Candidate RIVAL = new Candidate("rival", "http://127.0.0.1:2");
 
   private final String words;

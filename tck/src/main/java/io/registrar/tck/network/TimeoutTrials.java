@@ -71,19 +71,12 @@ public final class TimeoutTrials {
   public String run(Storage storage) throws Exception {
     List<TimedCall> calls =
         Stream.of(TimedCall.values()).filter(it -> it.isOfferedBy(storage)).toList();
-    try {
-      together(
-          Stream.<Part.Body>concat(
-              calls.stream().map(call -> () -> tryOut(call)),
-              OverlapTrial.ALL.stream().map(trial -> () -> judge(trial))));
-    } finally {
-      threads.shutdownNow();
-    }
-    if (!late.isEmpty()) {
-      throw new Finding("5.4", String.join("\n    ", new TreeMap<>(late).values()));
-    } else if (!excused.isEmpty()) {
-      throw new MachineTooBusy(excused.peek() + "; repeat the test");
-    } else if (calls.stream().noneMatch(it -> !it.waits() && decided.contains(it.toString()))) {
+    mustBeInTime(
+        "5.4",
+        Stream.<Part.Body>concat(
+            calls.stream().map(call -> () -> tryOut(call)),
+            OverlapTrial.ALL.stream().map(trial -> () -> judge(trial))));
+    if (calls.stream().noneMatch(it -> !it.waits() && decided.contains(it.toString()))) {
       throw HookFailed.idleDetour();
     }
     return faulted
@@ -95,6 +88,32 @@ public final class TimeoutTrials {
                 .filter(it -> !decided.contains(it))
                 .map(it -> it + ", which did not wait for the engine")
                 .toList());
+  }
+
+  /** As {@link #run}, for the limit that rule 6.1 gives a close in place of a timeout. */
+  public String runCloses(Storage storage) throws Exception {
+    mustBeInTime(
+        "6.1",
+        Stream.of(SilentClose.values())
+            .filter(it -> it.isOfferedBy(storage))
+            .map(trial -> () -> judge(trial)));
+    if (decided.isEmpty()) {
+      throw HookFailed.idleDetour();
+    }
+    return Integer.toString(faulted.get());
+  }
+
+  private void mustBeInTime(String rule, Stream<Part.Body> trials) throws Exception {
+    try {
+      together(trials);
+    } finally {
+      threads.shutdownNow();
+    }
+    if (!late.isEmpty()) {
+      throw new Finding(rule, String.join("\n    ", new TreeMap<>(late).values()));
+    } else if (!excused.isEmpty()) {
+      throw new MachineTooBusy(excused.peek() + "; repeat the test");
+    }
   }
 
   private void tryOut(TimedCall call) throws Exception {

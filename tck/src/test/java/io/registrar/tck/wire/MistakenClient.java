@@ -4,7 +4,10 @@ import io.registrar.spi.support.Deadline;
 import io.registrar.tck.wire.WireMessage.Reply;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.LoggerFactory;
 
 /** A client with one {@link ClientMistake}, which cannot resolve a commit by a compacted log. */
 final class MistakenClient extends WireClient {
@@ -14,6 +17,7 @@ final class MistakenClient extends WireClient {
   private static final String LOG = "log/";
 
   private final ClientMistake mistake;
+  private final AtomicBoolean closing = new AtomicBoolean();
   private volatile boolean lostAWrite;
 
   MistakenClient(InetSocketAddress server, String space, ClientMistake mistake) {
@@ -24,6 +28,28 @@ final class MistakenClient extends WireClient {
   void compact(Deadline end) throws IOException {
     long version = versionIn(get(WireMessage.LATEST, end, WireLayout.HEAD));
     write(Map.of(), Map.of(COMPACTED, Long.toString(version)), end);
+  }
+
+  void resetGuard(Deadline end) throws IOException {
+    Reply reply = get(WireMessage.LATEST, end, WireLayout.HEAD);
+    String head = reply.value(WireLayout.HEAD);
+    String log = WireLayout.logKey(versionIn(reply) - 1);
+    String entry = get(WireMessage.LATEST, end, log).value(log);
+    if (!entry.isEmpty()) {
+      write(Map.of(WireLayout.HEAD, head), Map.of(WireLayout.HEAD, entry.split(" ", 2)[1]), end);
+    }
+  }
+
+  @Override
+  void close() {
+    if (mistake == ClientMistake.SAYS_GOODBYE_WITHOUT_A_TIMEOUT && !closing.getAndSet(true)) {
+      try {
+        get(WireMessage.LATEST, Deadline.after(Duration.ofSeconds(20)), WireLayout.HEAD);
+      } catch (IOException e) {
+        LoggerFactory.getLogger(MistakenClient.class).debug("the goodbye has failed", e);
+      }
+    }
+    super.close();
   }
 
   @Override

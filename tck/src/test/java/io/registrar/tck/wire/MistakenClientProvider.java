@@ -51,10 +51,13 @@ public class MistakenClientProvider implements StorageProvider {
     ClientMistake mistake = ClientMistake.valueOf(settings.get(MISTAKE));
     Deadline end = Deadline.after(timeout);
     WireClient probe = client(settings);
-    WireClient client = client(settings);
+    MistakenClient client = client(settings);
     try {
       probe.get(WireMessage.LATEST, end, WireLayout.EPOCH);
       client.get(WireMessage.LATEST, end, WireLayout.HEAD);
+      if (mistake == ClientMistake.OPEN_RESETS_THE_GUARD) {
+        client.resetGuard(end);
+      }
       probe.close();
       return new WireStorage(client);
     } catch (IOException e) {

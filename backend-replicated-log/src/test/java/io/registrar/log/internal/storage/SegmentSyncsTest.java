@@ -2,6 +2,7 @@ package io.registrar.log.internal.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.disk.RealSyncs;
 import io.registrar.fixture.disk.WatchedDisk;
 import io.registrar.tck.fault.FileDamage;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The syncs reach real files, which {@link PowerLossTest} replaces with a disk in memory. */
@@ -46,6 +49,15 @@ class SegmentSyncsTest {
     assertThat(disk.steps())
         .containsSequence("sync " + FIRST, "create " + second + SegmentName.UNFINISHED)
         .containsSubsequence("rename to " + second, "sync current", "write " + FIRST);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aNewSegmentsNameIsSyncedThroughTheDirectorysDescriptor() throws Exception {
+    try (SegmentedStore store = SegmentedStore.open(directory, SampleRecords.ID, SMALL)) {
+      assertThat(RealSyncs.during(() -> fill(store, 1)))
+          .containsSubsequence(SegmentName.of(2) + SegmentName.UNFINISHED, ".");
+    }
   }
 
   @Test
