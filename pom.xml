@@ -39,7 +39,6 @@
     <module>tests/cluster-tests/campaign</module>
     <module>tests/architecture</module>
     <module>package</module>
-    <module>tests/fixtures/summary</module>
   </modules>
 
   <properties>
@@ -108,9 +107,8 @@
     <!-- The formatter is slow, and so checks only with the slow tests and in CI. -->
     <formatter.phase>none</formatter.phase>
 
-    <!-- Tests that take seconds, such as those that generate faults or wait, or that need another program, are tagged "slow" and run by -Pslow.
-         Those that take minutes, or measure, are tagged "full". -Pfull runs both. -->
-    <test.excluded>slow | full</test.excluded>
+    <!-- The tags that a run leaves out. bin/test chooses others, and docs/testing.md says what they mean. -->
+    <test.excluded>slow | release | long</test.excluded>
 
     <!-- After this time, a test without a limit of its own is interrupted, and the stacks of all threads are printed. -->
     <test.timeout>15m</test.timeout>
@@ -118,26 +116,13 @@
     <!-- Whether the tests' output goes to target/surefire-reports, and not to the console. -->
     <test.quiet>true</test.quiet>
 
-    <!-- The published version that -Prelease compares the API with, once there is one. The module "releases"
-         compares it with the released commits in every build. -->
-    <api.lastRelease>none</api.lastRelease>
-    <api.check.skip>true</api.check.skip>
-
     <!-- Rules of the compatibility test kit wait for disks and processes most of the time, so some are tested beside each
          other; everything else runs one by one. -->
     <test.rulesBesideEachOther>true</test.rulesBesideEachOther>
     <test.rulesAtATime>4</test.rulesAtATime>
 
-    <!-- In how many JVMs a module's test classes run: several where the build has no other module to build meanwhile. -->
+    <!-- In how many JVMs a module's test classes run. Modules whose tests wait much have more. -->
     <test.jvms>1</test.jvms>
-    <!-- The same for the modules whose ordinary tests wait much, while their slow ones need the machine. -->
-    <test.jvms.unlessSlow>2</test.jvms.unlessSlow>
-    <test.jvms.ofTheApi>4</test.jvms.ofTheApi>
-    <test.jvms.ofTheMaster>2</test.jvms.ofTheMaster>
-    <!-- The same for the modules whose ordinary tests take less time than the start of a second JVM. -->
-    <test.jvms.ifSlow>1</test.jvms.ifSlow>
-    <!-- The same for a module whose tests measure under -Pfull, and must then run alone. -->
-    <test.jvms.unlessMeasuring>2</test.jvms.unlessMeasuring>
 
     <!-- How many calls the compatibility test kit's random histories have; 10,000 where nobody says so. -->
     <test.historyCalls>4000</test.historyCalls>
@@ -149,16 +134,15 @@
     <test.jvm.args>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED ${test.jvm.compiler} ${test.jvm.collector} ${test.jvm.language}</test.jvm.args>
 
     <!-- The storages' tests and the kit's run in a language that has digits of its own, the others' in the machine's;
-         under -Pfull it is the other way round. -->
+         under -Plong it is the other way round. -->
     <test.language.ofStorages>-Duser.language=ar -Duser.country=EG</test.language.ofStorages>
     <test.language.ofOthers/>
     <test.jvm.language>${test.language.ofOthers}</test.jvm.language>
 
     <!-- Most modules' tests last a minute, and wait for others most of it: what the second compiler costs is never
-         earned back. The modules with long searches use it in the slow run, and all do under -Pfull. -->
+         earned back. Long tests and the release's searches use it. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
-    <test.jvm.compiler.ofSearches>-XX:TieredStopAtLevel=1</test.jvm.compiler.ofSearches>
-    <!-- It takes the least processor time. -Pfull measures, so it uses the collector that users have. -->
+    <!-- It takes the least processor time. -Plong measures, so it uses the collector that users have. -->
     <test.jvm.collector>-XX:+UseSerialGC</test.jvm.collector>
   </properties>
 
@@ -538,27 +522,6 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.23.1</version>
-          <configuration>
-            <skip>${api.check.skip}</skip>
-            <oldVersion>
-              <dependency>
-                <groupId>${project.groupId}</groupId>
-                <artifactId>${project.artifactId}</artifactId>
-                <version>${api.lastRelease}</version>
-              </dependency>
-            </oldVersion>
-            <parameter>
-              <!-- Packages named internal, and those below them, are not promised. -->
-              <excludes><exclude>*.internal</exclude></excludes>
-              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-            </parameter>
-          </configuration>
-        </plugin>
-        <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
@@ -915,31 +878,13 @@
       </modules>
     </profile>
     <profile>
-      <!-- Runs only the tests tagged "slow", and the slow parts of those tagged "in-parts". -->
-      <id>slow</id>
-      <properties>
-        <test.excluded>!(slow | in-parts) | full</test.excluded>
-        <formatter.phase>process-sources</formatter.phase>
-        <test.jvms.ifSlow>2</test.jvms.ifSlow>
-        <test.jvms.ofTheMaster>3</test.jvms.ofTheMaster>
-        <test.jvms.unlessSlow>1</test.jvms.unlessSlow>
-        <test.jvms.ofTheApi>2</test.jvms.ofTheApi>
-        <test.jvm.compiler.ofSearches>-XX:+TieredCompilation</test.jvm.compiler.ofSearches>
-      </properties>
-    </profile>
-    <profile>
-      <id>full</id>
+      <id>long</id>
       <properties>
         <test.excluded>none</test.excluded>
         <test.timeout>1d</test.timeout>
         <test.quiet>false</test.quiet>
-        <test.jvms.unlessMeasuring>1</test.jvms.unlessMeasuring>
-        <test.jvms.ofTheMaster>3</test.jvms.ofTheMaster>
         <test.rulesBesideEachOther>false</test.rulesBesideEachOther>
         <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
-        <test.jvms.unlessSlow>1</test.jvms.unlessSlow>
-        <test.jvms.ofTheApi>2</test.jvms.ofTheApi>
-        <test.jvm.compiler.ofSearches>-XX:+TieredCompilation</test.jvm.compiler.ofSearches>
         <test.jvm.collector>-XX:+UseG1GC</test.jvm.collector>
         <test.language.ofStorages/>
         <test.language.ofOthers>-Duser.language=ar -Duser.country=EG</test.language.ofOthers>
@@ -953,7 +898,7 @@
       <properties>
         <!-- A guard is mostly lost with one call or one condition. The condition of a filter is what a lambda returns. -->
         <mutators>VOID_METHOD_CALLS,NON_VOID_METHOD_CALLS,REMOVE_CONDITIONALS,TRUE_RETURNS,CONDITIONALS_BOUNDARY,MATH</mutators>
-        <excludedGroups>slow,full</excludedGroups>
+        <excludedGroups>slow,release,long</excludedGroups>
       </properties>
       <build>
         <plugins>

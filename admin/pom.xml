@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>io.registrar.admin</module.name>
-    <test.jvms>${test.jvms.ifSlow}</test.jvms>
+    <test.jvms>2</test.jvms>
   </properties>
 
   <dependencies>

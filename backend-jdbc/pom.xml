@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>io.registrar.jdbc</module.name>
-    <test.jvms>${test.jvms.ifSlow}</test.jvms>
+    <test.jvms>2</test.jvms>
     <test.jvm.language>${test.language.ofStorages}</test.jvm.language>
   </properties>
 

@@ -15,12 +15,7 @@
 
   <properties>
     <module.name>io.registrar.log</module.name>
-    <!-- The simulator computes. -->
-    <test.jvm.compiler>${test.jvm.compiler.ofSearches}</test.jvm.compiler>
-    <test.jvms>${test.jvms.unlessSlow}</test.jvms>
-
-    <!-- Which tests run: the ordinary ones, and with -Pfull also the long campaigns (docs/testing.md). -->
-    <tests.run>!campaign &amp; !replay</tests.run>
+    <test.jvms>2</test.jvms>
     <test.jvm.language>${test.language.ofStorages}</test.jvm.language>
   </properties>
 
@@ -77,24 +72,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <groups>${tests.run}</groups>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <profile>
-      <id>full</id>
-      <properties>
-        <tests.run>any() | none()</tests.run>
-      </properties>
-    </profile>
-  </profiles>
 </project>

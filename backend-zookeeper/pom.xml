@@ -18,7 +18,7 @@
     <!-- ZooKeeper's own client sleeps at each close and reconnection, which takes no processor. -->
     <test.rulesAtATime>7</test.rulesAtATime>
     <test.jvm.language>${test.language.ofStorages}</test.jvm.language>
-    <test.jvms>${test.jvms.unlessSlow}</test.jvms>
+    <test.jvms>2</test.jvms>
   </properties>
 
   <dependencies>

@@ -15,9 +15,7 @@
 
   <properties>
     <module.name>io.registrar</module.name>
-    <!-- The tests against the model compute. -->
-    <test.jvm.compiler>${test.jvm.compiler.ofSearches}</test.jvm.compiler>
-    <test.jvms>${test.jvms.ofTheApi}</test.jvms>
+    <test.jvms>3</test.jvms>
   </properties>
 
   <!-- Whoever embeds the registrar or writes a backend inherits these, so there are as few as can be. -->
@@ -97,26 +95,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- Third parties compile against this module: a release may not break them unnoticed. -->
-      <id>release</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>api-of-the-last-release</id>
-                <phase>verify</phase>
-                <goals><goal>cmp</goal></goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

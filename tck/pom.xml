@@ -18,9 +18,6 @@
     <module.name>io.registrar.tck</module.name>
     <test.jvm.language>${test.language.ofStorages}</test.jvm.language>
     <test.jvms>2</test.jvms>
-    <!-- .ci/run gives this module's slow tests a stage of their own. -->
-    <test.skipKit>false</test.skipKit>
-    <skipTests>${test.skipKit}</skipTests>
   </properties>
 
   <dependencies>
@@ -79,26 +76,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- Third parties compile against this module: a release may not break them unnoticed. -->
-      <id>release</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>api-of-the-last-release</id>
-                <phase>verify</phase>
-                <goals><goal>cmp</goal></goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

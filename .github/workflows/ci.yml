@@ -4,22 +4,20 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
 
 permissions:
   contents: read
 
 jobs:
-  stage:
+  run:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 360
     # .ci/install names Debian's packages, and the tests make namespaces and mounts.
     container:
       image: debian:12
       options: --privileged --init
-    strategy:
-      fail-fast: false
-      matrix:
-        stages: [first-command ordinary oldest, integrations boot-3, slow, campaign, kit, release]
     steps:
       - name: Install Java, Maven and git
         run: |
@@ -29,6 +27,17 @@ jobs:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # earlier releases are built from the history
-      - if: matrix.stages == 'release'
+      - if: github.event_name == 'schedule'
         uses: mamba-org/setup-micromamba@v2
-      - run: .ci/run ${{ matrix.stages }}
+      - run: .ci/run ${{ github.event_name == 'schedule' && '--release' || '' }}
+
+  newest-java:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: mvn -B verify

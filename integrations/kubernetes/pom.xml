@@ -17,8 +17,6 @@
   <properties>
     <module.name>io.registrar.kubernetes</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Whoever builds this module asks for the test of the image. -->
-    <test.excluded>full</test.excluded>
   </properties>
 
   <dependencies>
@@ -71,14 +69,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- This module's property would win over the parent's profile. -->
-    <profile>
-      <id>full</id>
-      <properties>
-        <test.excluded>none</test.excluded>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -274,7 +274,7 @@
 
   <profiles>
     <profile>
-      <id>full</id>
+      <id>long</id>
       <dependencies>
         <dependency>
           <groupId>io.registrar</groupId>

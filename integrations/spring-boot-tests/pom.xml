@@ -16,7 +16,7 @@
 
   <properties>
     <module.name>io.registrar.spring.comparison</module.name>
-    <test.jvms>${test.jvms.unlessMeasuring}</test.jvms>
+    <test.jvms>2</test.jvms>
     <maven.deploy.skip>true</maven.deploy.skip>
     <boot.version>${spring-boot.version}</boot.version>
     <boot.web>spring-boot-starter-webmvc</boot.web>

@@ -16,7 +16,7 @@
 
   <properties>
     <module.name>io.registrar.spring</module.name>
-    <test.jvms>${test.jvms.unlessMeasuring}</test.jvms>
+    <test.jvms>2</test.jvms>
     <httpcore.version>5.4.4</httpcore.version>
   </properties>
 

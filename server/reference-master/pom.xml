@@ -15,7 +15,7 @@
 
   <properties>
     <module.name>io.registrar.example.master</module.name>
-    <test.jvms>${test.jvms.ofTheMaster}</test.jvms>
+    <test.jvms>2</test.jvms>
   </properties>
 
   <dependencies>

@@ -16,7 +16,7 @@
 
   <properties>
     <module.name>io.registrar.release</module.name>
-    <test.jvms>${test.jvms.unlessMeasuring}</test.jvms>
+    <test.jvms>2</test.jvms>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

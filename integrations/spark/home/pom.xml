@@ -50,7 +50,7 @@
 
   <profiles>
     <profile>
-      <id>full</id>
+      <id>long</id>
       <modules>
         <module>3.5_2.13</module>
         <module>4.0_2.13</module>

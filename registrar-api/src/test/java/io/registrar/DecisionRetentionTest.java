@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DecisionRetentionTest {
@@ -92,6 +93,7 @@ class DecisionRetentionTest {
 
   /** Each term scans from the oldest decision, so it has to get past those that stay. */
   @Test
+  @Tag("slow")
   void pruningKeepsUpWithWeeklyTermsThatDecideLittle() {
     int staying = 300;
     for (int i = 0; i < staying; i++) {

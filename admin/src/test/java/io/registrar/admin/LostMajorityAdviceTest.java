@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log's finding reaches the admin port of real masters, and ends with its cause. */
-@Tag("full")
+@Tag("long")
 class LostMajorityAdviceTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What it costs, as ratios within one run: beside the same driver and server doing the least. */
-@Tag("full")
+@Tag("long")
 class CostTest {
   private static final String UPSERT =
       "insert into bare (id, value) values (?, ?) on conflict (id) do update set value ="

@@ -25,8 +25,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Rules 8.1 to 8.3. */
+@Execution(ExecutionMode.CONCURRENT)
 class ElectionTest {
   private static final Duration SOON = Duration.ofSeconds(40);
 

@@ -2,6 +2,8 @@ package io.registrar.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.jdbc.internal.postgres.PostgresDialect;
 import io.registrar.jdbc.internal.postgres.TableVersion;
 import java.sql.SQLException;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * is run by a user who is no superuser, and has the rights that the warning names.
  */
 class GeneratedRightsTest {
-  private static final int CASES = Integer.getInteger("test.rights.cases", 150);
+  private static final int CASES = ThisRun.cases(50, 150);
 
   private static final List<String> GRANTS =
       """
@@ -65,6 +67,7 @@ class GeneratedRightsTest {
 
   @Test
   @Tag("slow")
+  @Search
   void theWarningAgreesWithTheServer() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     TestRoles roles = new TestRoles(database);

@@ -22,7 +22,7 @@ class LostResponsesTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void manyDisconnectsResolveTheirCommits() throws Exception {
     cut(new Random(33), 200);
   }
@@ -68,7 +68,7 @@ class LostResponsesTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void manyCommitsThatArriveAfterTheirSettlementHaveNoEffect() throws Exception {
     deliverLate(200);
   }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** MariaDB keeps the storage contract with a binary log too, where it commits in two phases. */
-@Tag("full")
+@Tag("long")
 class MariaDbBinaryLogTckTest extends MariaDbTckTest {
   @AutoClose private static MySqlServer server;
 

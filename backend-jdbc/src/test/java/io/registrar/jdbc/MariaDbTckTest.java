@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.fixture.junit.KitInParts;
 import io.registrar.fixture.junit.ThisRun;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.spi.RegistryName;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 
 /** MariaDB keeps the storage contract. */
 @Tag("slow")
+@KitInParts
 class MariaDbTckTest extends StorageTck {
   MySqlServer.Flavour flavour() {
     return MySqlServer.Flavour.MARIADB;

@@ -3,7 +3,7 @@ package io.registrar.jdbc;
 import io.registrar.fixture.sql.MySqlServer;
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("long")
 class MySqlPromotionTest extends MariaDbPromotionTest {
   @Override
   MySqlServer.Flavour flavour() {

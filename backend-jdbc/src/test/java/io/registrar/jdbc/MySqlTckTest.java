@@ -5,7 +5,7 @@ import io.registrar.spi.StorageProvider;
 import org.junit.jupiter.api.Tag;
 
 /** MySQL keeps the storage contract. */
-@Tag("full")
+@Tag("long")
 class MySqlTckTest extends MariaDbTckTest {
   @Override
   Class<? extends StorageProvider> provider() {

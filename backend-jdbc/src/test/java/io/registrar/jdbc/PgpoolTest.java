@@ -75,7 +75,7 @@ class PgpoolTest {
         .toList();
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("allSettings")
   void noCombinationOfSettingsMatters(List<String> settings) throws Exception {

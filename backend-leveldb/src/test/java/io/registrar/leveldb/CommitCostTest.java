@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a durable operation costs, against LevelDB alone doing the same writes, the two in turn
  * within one run. Run it by {@code bin/test --long backend-leveldb CommitCostTest}.
  */
-@Tag("full")
+@Tag("long")
 class CommitCostTest {
   private static final int HEAD_BYTES = 330; // about what a head with the registrar's header takes
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
 /** LevelDB's port to Java keeps the storage contract, too. */
-@Tag("full")
+@Tag("long")
 class JavaEngineTckTest extends LevelDbTckTest {
   @Override
   protected StorageTarget target(Path directory) {

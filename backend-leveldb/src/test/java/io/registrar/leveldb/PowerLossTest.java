@@ -2,6 +2,7 @@ package io.registrar.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.PowerLoss;
 import java.nio.file.Files;
@@ -16,8 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Rule 2.2: nothing acknowledged is lost with the power. More of it than the kit's own rule makes:
- * values of every size, so that tables are written too. {@code -Dregistrar.powerloss.rounds=20}
- * makes 200 images.
+ * values of every size, so that tables are written too. {@code -Dtest.cases=20} makes 200 images.
  */
 @Timeout(600)
 @Tag("slow")
@@ -28,8 +28,8 @@ class PowerLossTest {
 
   @Test
   void noImageThatAPowerLossLeavesLacksAnAcknowledgedCommit() throws Exception {
-    int rounds = Integer.getInteger("registrar.powerloss.rounds", 2);
-    long seed = Long.getLong("registrar.powerloss.seed", 1);
+    int rounds = ThisRun.cases(2);
+    long seed = ThisRun.seed(1);
     int torn = 0;
     for (int round = 0; round < rounds; round++) {
       Random random = new Random(seed + round);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.function.Executable;
  * A storage works again after an outage of several sessions. Clients differ here: 3.8.0 never gives
  * up, and 3.9.3 gives up even before it has a session (ZOOKEEPER-4921).
  */
-@Tag("full")
+@Tag("long")
 class LongOutageTest {
   private static final Candidate ANN = new Candidate("ann", "");
   private static final Duration SESSION = Duration.ofSeconds(4);

@@ -20,9 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The connection is cut or held back around the request that commits. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class LostResponsesTest {
   /** Enough to settle a doubt, too little to send a commit again, with this session timeout. */
   private static final Duration ONE_REQUEST = Duration.ofSeconds(5);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three servers, of which one in turn has not been given the buffer that the others have. */
-@Tag("full")
+@Tag("long")
 class MismatchedServerBufferTest {
   private static final int BUFFER = 8 << 20;
   private static final List<String> LARGER = List.of("-Djute.maxbuffer=" + BUFFER);

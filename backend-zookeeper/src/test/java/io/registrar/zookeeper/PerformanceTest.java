@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How fast it is, beside bare requests through the same client in the same run. */
-@Tag("full")
+@Tag("long")
 class PerformanceTest {
   private static final int RECORD_BYTES = 300;
 

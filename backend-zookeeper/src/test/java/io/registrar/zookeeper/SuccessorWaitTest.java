@@ -39,9 +39,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Who waits for the last renewal of a lease, and who does not. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class SuccessorWaitTest {
   private static final Candidate ANN = new Candidate("ann", "");
   private static final Candidate BOB = new Candidate("bob", "");

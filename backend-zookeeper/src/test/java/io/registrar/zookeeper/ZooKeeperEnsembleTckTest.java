@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** ZooKeeper keeps the storage contract, on an ensemble of three. */
-@Tag("full")
+@Tag("long")
 class ZooKeeperEnsembleTckTest extends StorageTck {
   private static final AtomicInteger TESTS = new AtomicInteger();
   @AutoClose private static TestingCluster cluster;

@@ -54,7 +54,7 @@ class KilledCommandTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void fiftyRestoresThatWereKilled() throws Exception {
     restore(50, MANY, System.nanoTime());
   }
@@ -66,7 +66,7 @@ class KilledCommandTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void fiftyMovesThatWereKilled() throws Exception {
     move(50, MANY, System.nanoTime());
   }

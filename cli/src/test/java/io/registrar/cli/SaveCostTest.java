@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What saving a million records costs in heap and in concurrent commits. Needs an idle machine. */
-@Tag("full")
+@Tag("long")
 @Isolated
 @Timeout(value = 1200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SaveCostTest {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks Maven what a project without our parent, and so without its versions, gets. */
-@Tag("full")
+@Tag("long")
 class EmbedderDependenciesTest {
   private static final List<String> ARTIFACTS =
       List.of(

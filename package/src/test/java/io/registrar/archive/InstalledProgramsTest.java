@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The programs themselves, where there is a Java runtime, and little else. */
-@Tag("full")
+@Tag("long")
 class InstalledProgramsTest {
   private static final List<String> TOOLS =
       List.of(

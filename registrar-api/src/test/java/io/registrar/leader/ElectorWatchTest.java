@@ -9,6 +9,7 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
@@ -93,7 +94,7 @@ class ElectorWatchTest {
   @ParameterizedTest
   @ValueSource(strings = {"commits", "merged", "polled"})
   void everyListenerMatchesAModelThroughFailovers(String kind) throws Exception {
-    long seed = Long.getLong("seed", 35);
+    long seed = ThisRun.seed(35);
     Random random = new Random(seed);
     StorageSource source =
         switch (kind) {

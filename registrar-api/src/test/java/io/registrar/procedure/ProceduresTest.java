@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Documented steps in any order, killed half-way, repeated or delayed, never give two active
  * registries or a master that forgets, and the manual always leads out.
  *
- * <p>{@code -Dprocedures.seed=N -Dprocedures.count=1} replays a failure.
+ * <p>{@code -Dtest.seed=N -Dtest.cases=1} replays a failure.
  */
 class ProceduresTest {
-  private static final long FIRST_SEED = Long.getLong("procedures.seed", 1);
-  private static final int COUNT = Integer.getInteger("procedures.count", ThisRun.cases(15, 400));
+  private static final long FIRST_SEED = ThisRun.seed(1);
+  private static final int COUNT = ThisRun.cases(15, 400);
   private static final int LENGTH = 24;
 
   @TempDir private Path directory;

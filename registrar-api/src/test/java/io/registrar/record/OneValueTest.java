@@ -37,9 +37,8 @@ import org.junit.jupiter.api.Test;
  * and puts many values.
  */
 class OneValueTest {
-  private static final long FIRST_SEED = Long.getLong("registrar.fuzz.seed", 1);
-  private static final int SEEDS =
-      Integer.getInteger("registrar.fuzz.values", ThisRun.cases(30, 600));
+  private static final long FIRST_SEED = ThisRun.seed(1);
+  private static final int SEEDS = ThisRun.cases(30, 600);
   private static final int PUTS = 12;
 
   /** An embedder's codec that loses something. */

@@ -60,7 +60,7 @@ class RecordIndexTest {
   @Test
   @Search
   void lookupsAndPrefixesMatchAScanInEveryView() {
-    long seed = Long.getLong("seed", 35);
+    long seed = ThisRun.seed(35);
     Random random = new Random(seed);
     List<Records> views = new ArrayList<>(List.of(Records.EMPTY));
     for (int step = 0; step < ThisRun.cases(300, 5_000); step++) {

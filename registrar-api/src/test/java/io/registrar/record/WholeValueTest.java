@@ -32,9 +32,8 @@ import org.junit.jupiter.api.Test;
  * get; and it says nothing otherwise. The oracle compares fields, and calls no {@code equals}.
  */
 class WholeValueTest {
-  private static final long FIRST_SEED = Long.getLong("registrar.fuzz.seed", 1);
-  private static final int SEEDS =
-      Integer.getInteger("registrar.fuzz.values", ThisRun.cases(400, 4_000));
+  private static final long FIRST_SEED = ThisRun.seed(1);
+  private static final int SEEDS = ThisRun.cases(400, 4_000);
 
   private final Map<String, Integer> outcomes = new TreeMap<>();
   private Random random;

@@ -2,7 +2,7 @@ package io.registrar.tck;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("release")
 class AFifthOfCallsIsUnavailableTckTest extends OddTck {
   AFifthOfCallsIsUnavailableTckTest() {
     super(OddStorages.AFifthOfCallsIsUnavailable.class);

@@ -2,7 +2,7 @@ package io.registrar.tck;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("long")
 class AFifthOfCommitsIsUnknownTckTest extends OddTck {
   AFifthOfCommitsIsUnknownTckTest() {
     super(OddStorages.AFifthOfCommitsIsUnknown.class);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The kit names rule 3.4 for a takeover that waits for a stopped holder. */
-@Tag("full")
+@Tag("long")
 class BlockedTakeoverTest {
   @Test
   void aLockThatOutlastsItsHoldersPauseBreaksRule34() {

@@ -51,7 +51,7 @@ class BrokenStoragesTest {
     return KillMatrix.rows().stream().map(row -> Arguments.of(row.rule(), row.storage()));
   }
 
-  @Tag("slow")
+  @Tag("release")
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest(name = "rule {0} rejects {1}")
   @MethodSource("broken")

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The mandatory network trials suffice to find each mistake and name the rule it breaks. */
-@Tag("slow")
+@Tag("release")
 class BucketMistakesTest {
   private static final String OPENS = "rule_6_2_openingAndClosingAreHarmlessAtEveryExchange";
   private static final String READS = "rule_4_2_aReadIsOfOneVersionAtEveryExchange";
@@ -85,13 +85,13 @@ class BucketMistakesTest {
         .startsWith("Not tested: errors after the effect");
   }
 
-  @Tag("full")
+  @Tag("long")
   @Test
   void aCallThatHangsFailsOnAnyMachine() {
     mustBreak(run(Bucket.class, WireMistake.HANGS, READS), "5.4", "has not ended");
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({OPENS, "rule_3_4_anAcquireIsSafeAtEveryExchange"})
   void connectingToASilentHostNeedsATimeout(String test) {

@@ -21,7 +21,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** The kit's own tests never count a rule that was not run as passed. */
-@Tag("slow")
+@Tag("release")
 class BusyMachineTest {
   private static final AtomicInteger BUSY_COMMITS = new AtomicInteger();
 

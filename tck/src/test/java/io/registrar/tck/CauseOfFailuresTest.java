@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A commit that comes late or twice is named as the cause, whichever rule is the first to fail. */
-@Tag("slow")
+@Tag("release")
 class CauseOfFailuresTest {
   /** After every third commit, reapplies the previous one without changing the version. */
   public static class RepeatsACommit extends PlainStorage {

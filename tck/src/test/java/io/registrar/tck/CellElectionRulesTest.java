@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The election built on a compare-and-set cell passes the kit's rules over a network. */
-@Tag("slow")
+@Tag("release")
 class CellElectionRulesTest {
   @AutoClose private static WireServer server;
 

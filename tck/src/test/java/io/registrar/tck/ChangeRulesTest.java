@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The change feed rules accept a correct storage. {@link KillMatrix} lists the broken ones. */
-@Tag("slow")
+@Tag("release")
 class ChangeRulesTest {
   @ParameterizedTest
   @ValueSource(strings = {"9.1", "9.2", "5.4", "6.1"})

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The mandatory trials find each {@link ClientMistake}. They mostly wait, so they run together. */
-@Tag("full")
+@Tag("release")
 class ClientMistakesTest {
   private static final String TIMEOUTS = "rule_5_4_aTimeoutBoundsTheWholeCall";
   private static final String COMMITS = "rule_5_2_aCommitWhoseConnectionIsCutIsToldTruly";

@@ -24,7 +24,7 @@ class ConnectionRulesTest {
     server = PlainServer.start();
   }
 
-  @Tag("slow")
+  @Tag("release")
   @ParameterizedTest
   @CsvSource({"5.2", "5.3", "7.3"})
   void aStorageThatTellsTheTruthIsAccepted(String rule) {
@@ -32,7 +32,7 @@ class ConnectionRulesTest {
         .isEmpty();
   }
 
-  @Tag("slow")
+  @Tag("release")
   @ParameterizedTest
   @CsvSource({
     "5.2, CallsALostAnswerAFailure",

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each edge-case bug of {@link BrokenCorners} is caught by the test for that case. */
-@Tag("slow")
+@Tag("release")
 class CornersTest {
   @ParameterizedTest
   @CsvSource({

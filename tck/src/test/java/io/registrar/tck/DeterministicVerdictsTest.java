@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The kit's verdict on a storage is no matter of luck: five runs, one verdict. */
-@Tag("full")
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 class DeterministicVerdictsTest {
   private static final int RUNS = Integer.getInteger("registrar.tck.verdictRuns", 5);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The rules about elections accept a storage that keeps them, and reject it broken. */
 class ElectionRulesTest {
   /** A suspended holder keeps its lock, so each wait for it runs to its timeout. */
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"8.1", "8.2"})
   void anElectionThatWorksIsAcceptedOverTime(String rule) {
@@ -30,14 +30,14 @@ class ElectionRulesTest {
   }
 
   /** Waits as long as any lease may last. */
-  @Tag("full")
+  @Tag("long")
   @Test
   void aLeaderThatCannotBeReplacedIsRejected() {
     mustBeRejected(BrokenElections.KeepsTheDeadAsLeader.class, "8.2");
   }
 
   /** Waits as long as any lease may last. */
-  @Tag("full")
+  @Tag("long")
   @Test
   void aResignationThatGivesNothingBackIsRejected() {
     mustBeRejected(BrokenElections.KeepsTheLeaseOnResigning.class, "8.3");

@@ -48,7 +48,7 @@ class EnvironmentIndependenceTest {
         Arguments.of("C, US-ASCII, in parallel", ASCII, BESIDE_EACH_OTHER));
   }
 
-  @Tag("slow")
+  @Tag("release")
   @ParameterizedTest(name = "{0}")
   @MethodSource("surroundings")
   void textSensitiveRulesGiveTheSameVerdicts(String name, List<String> jvm, List<String> junit)
@@ -62,7 +62,7 @@ class EnvironmentIndependenceTest {
         surroundings(), Stream.of(Arguments.of("ar_EG, UTF-8", ARABIC, AS_WRITTEN)));
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest(name = "{0}")
   @MethodSource("allSurroundings")
   void theWholeKitIsTheSame(String name, List<String> jvm, List<String> junit) throws Exception {

@@ -2,7 +2,7 @@ package io.registrar.tck;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("long")
 class EpochsJumpByAMillionTckTest extends OddTck {
   EpochsJumpByAMillionTckTest() {
     super(OddStorages.EpochsJumpByAMillion.class);

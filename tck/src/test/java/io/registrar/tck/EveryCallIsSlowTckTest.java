@@ -2,7 +2,7 @@ package io.registrar.tck;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("long")
 class EveryCallIsSlowTckTest extends OddTck {
   EveryCallIsSlowTckTest() {
     super(OddStorages.EveryCallIsSlow.class);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each broken feed and lease is rejected by the one test that names its fault. */
-@Tag("slow")
+@Tag("release")
 class FeedsAndLeasesTest {
   @AutoClose private static PlainServer server;
 
@@ -56,7 +56,7 @@ class FeedsAndLeasesTest {
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @ValueSource(strings = {"8.1", "8.2", "8.3"})
-  @Tag("full")
+  @Tag("long")
   void aLeaseThatWorksIsAccepted(String rule) {
     assertThat(BrokenStoragesTest.run(Cut.class, LeasedPlainStorageProvider.class, rule)).isEmpty();
   }
@@ -83,13 +83,13 @@ class FeedsAndLeasesTest {
     "WaitsForItsSuccessorForEver, 8_3_aSuccessorThatNeverComesBlocksNobody, third has not led",
     "ReservesForTheAnnounced, 8_3_aSuccessorThatNeverComesBlocksNobody, first has not led"
   })
-  @Tag("full")
+  @Tag("long")
   void aBrokenLeaseIsRejectedInTime(String broken, String test, String says) throws Exception {
     aBrokenLeaseIsRejected(broken, test, says);
   }
 
   @Execution(ExecutionMode.CONCURRENT)
-  @Tag("full")
+  @Tag("long")
   @Test
   void aLeaderMustNoticeASilentEngine() {
     mustFail(Cut.class, BrokenLeases.LeadsWhileTheEngineIsSilent.class, "8.2", "and leads on");

@@ -12,7 +12,7 @@ class HistoryRulesTest {
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void aHistoryTooShortToSayAnythingDoesNotPass() throws Exception {
     List<String> options = List.of("-Dregistrar.tck.historyCalls=0");
     List<String> arguments = List.of(InMemoryTckTest.class.getName(), HistoryRules.NUMBER);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A hook that causes no fault fails its test, and one that does is counted. */
-@Tag("slow")
+@Tag("release")
 class IdleHooksTest {
   private static final String RESTARTS = "rule_7_3_aStorageOutlivesARestartOfItsEngine";
   private static final String COMMITS = "rule_5_2_aCommitWhoseConnectionIsCutIsToldTruly";

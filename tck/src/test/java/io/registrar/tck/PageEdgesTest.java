@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bugs of {@link BrokenPages} would be caught at every common page size. */
-@Tag("slow")
+@Tag("release")
 class PageEdgesTest {
   private static final List<List<StoredRecord>> READS = new ArrayList<>();
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
 /** The kit accepts the plain storage, which has the smallest limits that the contract allows. */
-@Tag("slow")
+@Tag("release")
 class PlainTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {

@@ -33,7 +33,7 @@ class ReplicaMistakesTest {
     ENDS_NO_STALL
   }
 
-  @Tag("slow")
+  @Tag("release")
   @ParameterizedTest
   @ValueSource(strings = {LAG, WAIT, FAILOVER})
   void aStorageWithoutAMistakeIsAccepted(String test) throws IOException {
@@ -43,7 +43,7 @@ class ReplicaMistakesTest {
         .anyMatch(result -> result.test().equals(test) && result.verdict() == Verdict.KEPT);
   }
 
-  @Tag("slow")
+  @Tag("release")
   @ParameterizedTest
   @CsvSource({
     "READS_FROM_A_REPLICA, " + LAG + ", 4.2, a read while replica 1 lags",
@@ -63,14 +63,14 @@ class ReplicaMistakesTest {
   }
 
   /** A long test, because the kit waits minutes for this commit on a busy machine. */
-  @Tag("full")
+  @Tag("long")
   @Test
   void aCommitThatHangsFailsOnAnyMachine() {
     aMistakeIsPutDownToItsRule(
         ReplicaMistake.WAITS_FOR_REPLICAS_FOR_EVER, WAIT, "5.4", "still waits for replicas");
   }
 
-  @Tag("slow")
+  @Tag("release")
   @ParameterizedTest
   @CsvSource({
     "STALLS_NOTHING, " + WAIT,
@@ -84,7 +84,7 @@ class ReplicaMistakesTest {
   }
 
   /** A long test, because the kit gives the engine a minute to recover. */
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {WAIT, FAILOVER})
   void aHookThatEndsNoStallIsNamed(String test) {

@@ -89,7 +89,7 @@ class RuleExtensionTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void aTestOnABusyMachineIsNeitherPassedNorInapplicable() throws Exception {
     assertThat(
             BrokenStoragesTest.runOnce(RunsOutOfTimeOnce.class, PlainStorageProvider.class, "2.5"))
@@ -101,7 +101,7 @@ class RuleExtensionTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void aTestOnABusyMachineIsNotRepeatedAfterTheDeadline() {
     int before = RunsOutOfTimeOnce.BUSY_RUNS.get();
     Deadline passed = Deadline.after(Duration.ZERO);

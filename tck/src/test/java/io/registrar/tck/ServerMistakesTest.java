@@ -48,7 +48,7 @@ class ServerMistakesTest {
     }
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {RESTARTS, ELECTIONS, OUTAGES, CLOSES})
   void aStorageWithoutAMistakeIsAccepted(String test) throws IOException {
@@ -57,7 +57,7 @@ class ServerMistakesTest {
     assertThat(TckReport.read(report).count(Verdict.KEPT)).isOne();
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "FEED_LOADS_ITS_SCRIPT_ONCE, " + RESTARTS + ", 9.1, killed and started again",

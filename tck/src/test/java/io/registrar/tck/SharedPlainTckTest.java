@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
 /** The plain storage that several processes have open keeps the contract between them. */
-@Tag("slow")
+@Tag("release")
 class SharedPlainTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {

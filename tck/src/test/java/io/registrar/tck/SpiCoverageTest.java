@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a backend may implement is called by a rule, or the report says that it is not. */
-@Tag("slow")
+@Tag("release")
 class SpiCoverageTest {
   private static final String SPI = "io.registrar.spi";
   private static final String KIT = "io.registrar.tck";

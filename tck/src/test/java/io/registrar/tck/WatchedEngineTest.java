@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A correct restart is accepted although the connection to its address lives on. */
-@Tag("slow")
+@Tag("release")
 class WatchedEngineTest {
   @Test
   void aRestartBehindAPoolerIsSeenByItsReads(@TempDir Path directory) throws Exception {

@@ -1,5 +1,6 @@
 package io.registrar.log.ensemble;
 
+import io.registrar.fixture.junit.KitInParts;
 import io.registrar.fixture.junit.ThisRun;
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.registry.RestartableMajority;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * processes of their own unless this one has opened them.
  */
 @Tag("slow")
+@KitInParts
 class ReplicatedLogEnsembleTckTest extends StorageTck {
   @TempDir private static Path root;
   @AutoClose private static MemberPool pool;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a member behind a low-bandwidth link. */
-@Tag("full")
+@Tag("long")
 @Timeout(600)
 class SlowNetworkTest {
   private static final Duration LIFE = Duration.ofMinutes(8);

@@ -3,6 +3,7 @@ package io.registrar.log.registry;
 import static io.registrar.log.registry.AgingEnsemble.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.Peers;
 import io.registrar.log.paxos.MemberId;
@@ -26,7 +27,7 @@ class AgingEnsembleTest {
   /** New members start together, because each waits for seconds before it joins. */
   private static final int REPLACEMENTS_A_ROUND = 4;
 
-  private final Random random = new Random(Long.getLong("life.seed", 1));
+  private final Random random = new Random(ThisRun.seed(1));
   private final List<Integer> removed = new ArrayList<>();
   private AgingEnsemble log;
   private int lastId = 3;
@@ -55,9 +56,9 @@ class AgingEnsembleTest {
 
   /** Each kind of event happens at least once a round, and so more often than the book has room. */
   @Test
-  @Tag("full")
+  @Tag("long")
   void aLogOfThreeOutlivesHundredsOfItsMembers() throws Exception {
-    for (int round = 0; round < Integer.getInteger("life.rounds", 75); round++) {
+    for (int round = 0; round < ThisRun.cases(75); round++) {
       log.addOneThatNeverStarts(++lastId);
       replaceSome();
       log.loseDisk(anyFollower());

@@ -47,7 +47,7 @@ class DiskUseTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void aMillionUpdatesOfTenThousandRecords() throws Exception {
     assertThat(mostOver(1_000_000, 10_000, 300, storage -> {})).isLessThan(1);
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What an embedder's record of 300 bytes costs in heap and in reading, held in either way. */
-@Tag("full")
+@Tag("long")
 @Isolated
 @Timeout(value = 1200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HeapPerRecordTest {

@@ -39,7 +39,7 @@ class HostileEnsembleTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void aMillionHostileFramesAndAThousandIdleConnectionsDoNothing() throws Exception {
     assault(1_000_000, 1_000);
   }

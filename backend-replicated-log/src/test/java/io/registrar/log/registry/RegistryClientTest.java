@@ -104,7 +104,7 @@ class RegistryClientTest {
   }
 
   /** It is long, because the client waits 20 seconds for a keepalive. */
-  @Tag("full")
+  @Tag("long")
   @Test
   void aFeedGoesOnAfterItsConnectionHasDiedInSilence() throws Exception {
     StorageSession session = EnsembleTest.lead(members.get(0));

@@ -2,6 +2,7 @@ package io.registrar.log.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.log.internal.consensus.Replica;
 import io.registrar.log.internal.consensus.model.Observation;
 import io.registrar.log.internal.consensus.model.RecordCodec;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * member stays throughout and never restarts, so that nothing empties its tables.
  */
 class LongLifeTest {
-  private static final long SEED = Long.getLong("life.seed", 1);
+  private static final long SEED = ThisRun.seed(1);
   private static final MemberId ELDEST = new MemberId(1);
 
   private final Random random = new Random(SEED);
@@ -78,7 +79,7 @@ class LongLifeTest {
 
   /** The core's largest table has 1,024 entries, and each kind of event happens once a round. */
   @Test
-  @Tag("full")
+  @Tag("long")
   void everyTableIsOutlived() {
     live(1_100);
     for (MemberId lost : voters()) {

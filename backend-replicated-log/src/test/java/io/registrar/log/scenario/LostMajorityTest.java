@@ -55,7 +55,7 @@ class LostMajorityTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void allSmallCombinationsAndManyLargeOnes() {
     for (int voters = 2; voters <= 5; voters++) {
       // A prime stride still gives each member each fate.

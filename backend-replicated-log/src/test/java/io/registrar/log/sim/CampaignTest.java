@@ -2,6 +2,7 @@ package io.registrar.log.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.ThisRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -10,11 +11,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Any number of seeds, in one run or several: {@code bin/test --long backend-replicated-log
- * CampaignTest -Dsim.seeds=... -Dsim.from=... -Dsim.faults=... -Dsim.minutes=... -Dsim.threads=...
- * -Dsim.log=...}. Without a first seed it goes on where the last run with the same log and faults
- * has stopped.
+ * CampaignTest -Dtest.cases=... -Dtest.seed=... -Dsim.faults=... -Dsim.minutes=...
+ * -Dsim.threads=... -Dsim.log=...}. Without a first seed it goes on where the last run with the
+ * same log and faults has stopped.
  */
-@Tag("campaign")
+@Tag("long")
 class CampaignTest {
   @Test
   void noSeedBreaksAnInvariant() throws IOException {
@@ -23,8 +24,8 @@ class CampaignTest {
     String faults = System.getProperty("sim.faults", "all");
     Campaign campaign =
         new Campaign(
-            Long.getLong("sim.from", log.next(faults)),
-            Long.getLong("sim.seeds", 100_000),
+            ThisRun.seed(log.next(faults)),
+            ThisRun.cases(100_000),
             FaultClass.parse(faults),
             TimeUnit.MINUTES.toMillis(Long.getLong("sim.minutes", 120)));
     campaign.run(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * Plays the list of decisions in the file that {@code -Dsim.replay} names, prints the end of its
  * trace, and fails as the run does.
  */
-@Tag("replay")
+@Tag("long")
 @EnabledIfSystemProperty(named = "sim.replay", matches = ".+")
 class ReplayFileTest {
   @Test

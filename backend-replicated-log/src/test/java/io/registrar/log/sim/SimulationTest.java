@@ -5,17 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.fixture.junit.Search;
 import io.registrar.fixture.junit.ThisRun;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The protocol core under simulated faults, for as many seeds as CI has time for. */
+/** The protocol core under simulated faults. */
 class SimulationTest {
-  private static final long SEEDS = Long.getLong("sim.build.seeds", ThisRun.cases(20, 2_000));
+  private static final long SEEDS = ThisRun.cases(20, 2_000);
   private static final Set<FaultClass> ALL = FaultClass.all();
 
   @Search
   @Test
   void noSeedBreaksAnInvariant() {
-    Campaign campaign = new Campaign(1, SEEDS, ALL, Long.MAX_VALUE);
+    simulate(ThisRun.seed(1), SEEDS);
+  }
+
+  @Test
+  @Tag("slow")
+  void norDoTheNextSeeds() {
+    simulate(ThisRun.seed(1) + SEEDS, 180);
+  }
+
+  private static void simulate(long first, long seeds) {
+    Campaign campaign = new Campaign(first, seeds, ALL, Long.MAX_VALUE);
     campaign.run(2, () -> {});
     System.out.println(campaign.figures("all").text());
     assertThat(campaign.failures()).isEmpty();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Types every command of the archive's docs/kubernetes.md into a real cluster, and disturbs the
  * masters under the fleet. The logs are in target/cluster.
  */
-@Tag("full")
+@Tag("long")
 class KubernetesClusterTest {
   private static final Pattern BLOCK = Pattern.compile("(?s)```sh ?(\\w*)\n(.*?)```");
 

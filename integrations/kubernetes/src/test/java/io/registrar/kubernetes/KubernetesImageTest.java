@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the archive's Dockerfile with buildah, and runs the image with Podman. */
-@Tag("slow")
+@Tag("release")
 class KubernetesImageTest {
   private static final Pattern LEADS = Pattern.compile(" leads at (?:http://)?(\\S+:\\d+)");
 

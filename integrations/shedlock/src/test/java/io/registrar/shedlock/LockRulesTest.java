@@ -2,6 +2,7 @@ package io.registrar.shedlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.ThisRun;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The rules, under seeded schedules of runs, failovers, restarts, lost answers and steps of the
- * wall clocks by up to two years. {@code -Dregistrar.lockSeeds=N} runs more.
+ * wall clocks by up to two years. {@code -Dtest.cases=N} runs more.
  *
  * <ol>
  *   <li>Only the leader grants, and never on an unknown outcome.
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class LockRulesTest {
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("registrar.lockSeeds", 8));
+    return IntStream.range(0, ThisRun.cases(8));
   }
 
   @Test

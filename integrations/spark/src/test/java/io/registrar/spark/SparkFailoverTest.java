@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Spark's own processes, whose leading master is killed or stopped while applications compute. */
 @Tag("packaged")
+@Tag("release")
 class SparkFailoverTest {
   /**
    * @param blows how many of each signal
@@ -61,19 +62,19 @@ class SparkFailoverTest {
 
   @ParameterizedTest
   @EnumSource(names = "NEWEST", mode = EnumSource.Mode.EXCLUDE)
-  @Tag("full")
+  @Tag("long")
   void seriesOnOlderSpark(SparkBuild build) throws Exception {
     runFenced(new Series("older", build, 1, true), log(ADMIN));
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void seriesOnTheLog() throws Exception {
     runFenced(Series.full("log", 10), log(ADMIN));
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void seriesOnPostgreSql() throws Exception {
     PostgresServer server = PostgresServer.shared();
     String settings =
@@ -85,7 +86,7 @@ class SparkFailoverTest {
 
   /** Spark 4.0 brings older versions of Curator and of ZooKeeper's client than we ship. */
   @Test
-  @Tag("full")
+  @Tag("long")
   void seriesOnZooKeeperWithTheClientOfSpark40() throws Exception {
     try (Quorum quorum = Quorum.start(40)) {
       String settings = option("zk", "zk://" + quorum.addresses() + "/spark");
@@ -97,7 +98,7 @@ class SparkFailoverTest {
 
   /** For comparison. Its servers end a session after 10 seconds; Spark asks for 60. */
   @Test
-  @Tag("full")
+  @Tag("long")
   void seriesInSparksZooKeeperMode() throws Exception {
     try (Quorum quorum = Quorum.start(40)) {
       run(Series.full("spark", 3), place -> "spark.deploy.zookeeper.url " + quorum.addresses());

@@ -135,7 +135,7 @@ class SparkJarTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void masterLeadsOnZooKeeperWithSparksCurator() throws Exception {
     try (Quorum quorum = Quorum.start(40);
         SparkHome home = new SparkHome(directory, SparkBuild.NEWEST)) {
@@ -147,7 +147,7 @@ class SparkJarTest {
 
   @ParameterizedTest
   @EnumSource(names = "NEWEST", mode = EnumSource.Mode.EXCLUDE)
-  @Tag("full")
+  @Tag("long")
   void olderSparkLeadsOnLevelDb(SparkBuild build) throws IOException {
     try (SparkHome home = new SparkHome(directory, build)) {
       String settings = "spark.registrar.storage leveldb\nspark.registrar.options.leveldb_engine ";
@@ -161,7 +161,7 @@ class SparkJarTest {
 
   @ParameterizedTest
   @EnumSource(names = {"V3_5_SCALA_2_12", "V3_5_SCALA_2_13"})
-  @Tag("full")
+  @Tag("long")
   void sparkWithAnOldCuratorRefusesZooKeeper(SparkBuild build) throws IOException {
     try (SparkHome home = new SparkHome(directory, build)) {
       Program refused = home.master("refused", 0, MODE + "spark.registrar.storage zookeeper");
@@ -173,7 +173,7 @@ class SparkJarTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NEWEST", "V3_5_SCALA_2_12"})
-  @Tag("full")
+  @Tag("long")
   void masterLeadsOnMariaDbOnceItHasTheDriver(SparkBuild build) throws Exception {
     MySqlServer server = MySqlServer.shared(MySqlServer.Flavour.MARIADB);
     StringBuilder settings = new StringBuilder(MODE + "spark.registrar.storage jdbc\n");

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Rules 5 and 6 under any combination of faults. {@link LeasePromise} judges each loss of a living
  * lease, and {@link LeaseDeadline} each dead lease.
  */
-@Tag("slow")
+@Tag("release")
 class CombinedFaultsTest {
   @Test
   void noCombinationBreaksThePromiseOrTheBound() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * The rules of {@code docs/expiry-rules.md}, over {@linkplain Seeds seeded histories}. {@link
  * ExpiryOracle} checks at each removal that nothing goes early.
  */
-@Tag("slow")
+@Tag("release")
 class ExpirySimulationTest {
 
   /** Each list holds for a whole history, because a stamp outlasts its term. */

@@ -2,6 +2,7 @@ package io.registrar.internal.standing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.internal.standing.ModelMaster.Cause;
 import io.registrar.internal.standing.Standing.Phase;
 import io.registrar.internal.standing.StandingEvent.Step;
@@ -17,10 +18,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Seeded sequences of events; {@code -Dstanding.seed} and {@code -Dstanding.count} choose them. */
+/** Seeded sequences of events; {@code -Dtest.seed} and {@code -Dtest.cases} choose them. */
 class StandingTest {
-  private static final long FIRST = Long.getLong("standing.seed", 1);
-  private static final long COUNT = Long.getLong("standing.count", 300);
+  private static final long FIRST = ThisRun.seed(1);
+  private static final long COUNT = ThisRun.cases(300);
   private static final int STEPS = 60;
 
   /** A trouble shows after two checks. An ended thread and a reopening can come before them. */
@@ -184,7 +185,7 @@ class StandingTest {
         rule.accept(random);
       } catch (AssertionError e) {
         throw new AssertionError(
-            "-Dstanding.count=1 -Dstanding.seed="
+            "-Dtest.cases=1 -Dtest.seed="
                 + seed
                 + ": "
                 + masters.stream().map(it -> it.history).toList(),

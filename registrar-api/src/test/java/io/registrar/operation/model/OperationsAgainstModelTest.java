@@ -46,7 +46,7 @@ class OperationsAgainstModelTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void manyRandomSequencesMatchTheModel() throws Exception {
     playAll(SEQUENCES + 1, MANY_SEQUENCES);
   }

@@ -15,9 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of {@link CellProtocol}, by simulation. After every event, at most one leads. */
 class CellProtocolTest {
-  private static final int SEEDS =
-      Integer.getInteger("registrar.cell.seeds", ThisRun.cases(40, 240));
-  private static final long FIRST_SEED = Long.getLong("registrar.cell.seed", 0);
+  private static final int SEEDS = ThisRun.cases(40, 240);
+  private static final long FIRST_SEED = ThisRun.seed(0);
 
   /** To notice a change, and to answer it. */
   private static final long AT_ONCE = POLL + 8 * HOP;
@@ -31,7 +30,7 @@ class CellProtocolTest {
       try {
         new Run(seed).all();
       } catch (AssertionError e) {
-        throw new AssertionError("-Dregistrar.cell.seed=" + seed + ": " + e.getMessage(), e);
+        throw new AssertionError("-Dtest.seed=" + seed + ": " + e.getMessage(), e);
       }
     }
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A lease that counts from a reply is found. The kits of the wire storages show that others pass.
  */
-@Tag("slow")
+@Tag("release")
 class LateLeaseTrialTest {
   /** On a busy machine the reply may come too late to be used, and that trial shows nothing. */
   private static final int TRIES = 20;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("release")
 class TrialPlanTest {
   private static final Set<SpiCall> CALLS = SpiCall.COMMIT.to(SpiCall.COMMIT_LARGE_VALUES);
   private static final Set<Fate> FAULTS = Fate.REQUEST_WAITS.to(Fate.SILENT_AFTER);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** The kit accepts a correct storage behind a network, whatever it does to the connections. */
-@Tag("slow")
+@Tag("release")
 class WireTckTest extends StorageTck {
   @AutoClose private static WireServer server;
 

@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The master answers what earlier releases answered: routes, statuses, fields and metrics. */
+@Tag("slow")
 class PromisedHttpTest {
   private static final String LEADS = "reference-master leads at ";
 

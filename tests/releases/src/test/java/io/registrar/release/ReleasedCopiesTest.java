@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What an earlier release saved, restored or moved opens whole, for the masters that it did. */
+@Tag("slow")
 class ReleasedCopiesTest {
   private static final long RESTORED_EPOCH = RegistryImport.AHEAD + 3;
   private static final long MOVED_EPOCH = RegistryImport.AHEAD + 4;
@@ -71,7 +72,6 @@ class ReleasedCopiesTest {
   /** The witness of the first names the copy, that of the second still the original. */
   @ParameterizedTest
   @MethodSource("restoredStores")
-  @Tag("slow")
   void aRestoredRegistryIsLed(Release release, String store) throws Exception {
     release.unpack(store, home);
     new OpenedRegistry(release, RESTORED_EPOCH, release.records()).check("leveldb", home, Map.of());
@@ -105,7 +105,6 @@ class ReleasedCopiesTest {
   /** With the witness that the move wrote, of a master that saw it, and of one that was down. */
   @ParameterizedTest
   @MethodSource("witnessesOfAMove")
-  @Tag("slow")
   void theTargetOfAMoveIsLed(Release release, String witness) throws Exception {
     Path target = release.unpack("moved", home).resolve("target");
     release.unpack("leveldb-native", home.resolve("down"));

@@ -3,7 +3,7 @@ package io.registrar.release;
 import io.registrar.fixture.sql.MySqlServer.Flavour;
 import org.junit.jupiter.api.Tag;
 
-@Tag("full")
+@Tag("long")
 class ReleasedMySqlTest extends ReleasedMariaDbTest {
   @Override
   Flavour flavour() {

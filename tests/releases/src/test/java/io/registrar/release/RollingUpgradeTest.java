@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dregistrar.release=COMMIT} or {@code last} runs it against one release only, and
  * {@code -Dregistrar.built.COMMIT=DIRECTORY} names a checkout that is built already.
  */
-@Tag("full")
+@Tag("long")
 class RollingUpgradeTest {
   private static final int LOST_LEAD = 4;
   private static final int UNKNOWN_OUTCOME = 5;

@@ -27,7 +27,7 @@ class QueryPlansTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void statementsUseThePrimaryKeyAtAMillionRecords() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     database.open().close();

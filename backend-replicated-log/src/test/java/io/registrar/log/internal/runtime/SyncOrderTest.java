@@ -2,6 +2,8 @@ package io.registrar.log.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -11,10 +13,11 @@ import org.junit.jupiter.api.Timeout;
 /** No vote, promise or answer leaves a replica before what it depends on is synced. */
 class SyncOrderTest {
   private static final int FEW = 50;
-  private static final long FROM = Long.getLong("sync.from", 1);
-  private static final int SEEDS = Integer.getInteger("sync.seeds", 500);
+  private static final long FROM = ThisRun.seed(1);
+  private static final int SEEDS = ThisRun.cases(200, 500);
 
   @Tag("slow")
+  @Search
   @Test
   @Timeout(600)
   void nothingLeavesBeforeItsSync() {
@@ -23,7 +26,7 @@ class SyncOrderTest {
       try {
         new SyncHistory(seed, judged).play();
       } catch (Exception | AssertionError e) {
-        throw new AssertionError("-Dsync.from=" + seed + " -Dsync.seeds=1 fails: " + e, e);
+        throw new AssertionError("-Dtest.seed=" + seed + " -Dtest.cases=1 fails: " + e, e);
       }
     }
     if (SEEDS >= FEW) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A synced record costs what a bare write of its bytes over written blocks and a sync cost. */
-@Tag("full")
+@Tag("long")
 class DiskSpeedTest {
   private static final int RECORD = 300;
   private static final int WARM_UP = 500;

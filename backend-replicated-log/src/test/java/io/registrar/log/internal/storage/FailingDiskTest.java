@@ -10,9 +10,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One failure of the disk, wherever it comes, ends the store for good, and loses nothing. */
+@Tag("slow")
 class FailingDiskTest {
   private static final SegmentSizes SMALL = new SegmentSizes(4096, 1024);
 

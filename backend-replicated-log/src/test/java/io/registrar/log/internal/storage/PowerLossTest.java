@@ -31,7 +31,7 @@ class PowerLossTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void nothingSyncedIsLostInAHundredThousandPowerLosses() throws IOException {
     for (int seed = 1000; seed < 1000 + 100_000 / LIVES; seed++) {
       run(seed);

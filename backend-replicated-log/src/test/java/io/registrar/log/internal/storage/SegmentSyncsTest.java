@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -53,6 +54,7 @@ class SegmentSyncsTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("slow")
   void aNewSegmentsNameIsSyncedThroughTheDirectorysDescriptor() throws Exception {
     try (SegmentedStore store = SegmentedStore.open(directory, SampleRecords.ID, SMALL)) {
       assertThat(RealSyncs.during(() -> fill(store, 1)))

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,7 @@ class StoreLockTest {
   }
 
   @Test
+  @Tag("slow")
   void anotherProcessIsNamedAndFreesTheDirectoryWhenItDies() throws Exception {
     try (ChildJvm first = ChildJvm.start(Holder.class, Duration.ofMinutes(2), home.toString())) {
       first.await("open NONE");

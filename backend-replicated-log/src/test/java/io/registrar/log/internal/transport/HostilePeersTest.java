@@ -167,7 +167,7 @@ class HostilePeersTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void aMillionHostileFramesDoNothing() throws IOException {
     HostileBytes hostile = new HostileBytes(port, SEED);
     for (int i = 0; i < 100; i++) {

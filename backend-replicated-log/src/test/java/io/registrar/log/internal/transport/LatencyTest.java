@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How long a frame and its answer take, against two bare sockets in the same minute. */
-@Tag("full")
+@Tag("long")
 class LatencyTest {
   private static final int ROUNDS = 20;
   private static final int TRIPS = 2_000;

@@ -2,6 +2,8 @@ package io.registrar.log.sim.endurance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Search;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.log.sim.oracle.Violation;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -13,15 +15,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The protocol core on poor links and disks. {@code -Dendurance.from} and {@code -Dendurance.seeds}
- * choose the seeds, and {@code -Dendurance.hardships} restricts what they may draw.
+ * The protocol core on poor links and disks. {@code -Dtest.seed} and {@code -Dtest.cases} choose
+ * the seeds, and {@code -Dendurance.hardships} restricts what they may draw.
  */
 class EnduranceTest {
-  private static final long FROM = Long.getLong("endurance.from", 1);
-  private static final long SEEDS = Long.getLong("endurance.seeds", 150);
+  private static final long FROM = ThisRun.seed(1);
+  private static final long SEEDS = ThisRun.cases(50, 150);
 
   @Test
   @Tag("slow")
+  @Search
   void theLeaderStaysAndCommitsWhileTheHardshipsLast() {
     List<String> failures =
         LongStream.range(FROM, FROM + SEEDS)

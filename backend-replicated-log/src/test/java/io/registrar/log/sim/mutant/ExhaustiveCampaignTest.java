@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The exhaustive search, deep: from its two beginnings it finds four mutants unaided, and to the
  * same depth nothing in the true protocol.
  */
-@Tag("campaign")
+@Tag("long")
 class ExhaustiveCampaignTest {
   private static final int DEPTH = Integer.getInteger("sim.depth", 7);
   private static final int STATES = Integer.getInteger("sim.states", 5_000_000);

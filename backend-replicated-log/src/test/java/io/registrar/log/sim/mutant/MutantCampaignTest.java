@@ -2,6 +2,7 @@ package io.registrar.log.sim.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.log.sim.PlayedReplay;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,10 +17,10 @@ import org.junit.jupiter.api.Test;
 /**
  * Hunts every mutant from seed 1 on, shrinks what catches it, and plays that on the true protocol,
  * where it must break nothing. Prints a table of the results and leaves the replays in
- * target/replays. {@code -Dsim.mutants=P06} hunts those whose names begin so; {@code -Dsim.seeds}
+ * target/replays. {@code -Dsim.mutants=P06} hunts those whose names begin so; {@code -Dtest.cases}
  * bounds the hunt for each.
  */
-@Tag("campaign")
+@Tag("long")
 class MutantCampaignTest {
   private static final Path MUTANTS = Path.of("src/test/resources/mutants");
   private static final Path REPLAYS = Path.of("target/replays");
@@ -27,7 +28,7 @@ class MutantCampaignTest {
   @Test
   void everyMutantIsCaught() throws IOException {
     String prefix = System.getProperty("sim.mutants", "");
-    long seeds = Long.getLong("sim.seeds", 1_000_000);
+    long seeds = ThisRun.cases(1_000_000);
     Files.createDirectories(REPLAYS);
     List<String> wrong = new ArrayList<>();
     List<Long> taken = new ArrayList<>();

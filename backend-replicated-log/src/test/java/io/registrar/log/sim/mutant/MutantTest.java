@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * its file names, or by the replay, or else by the seed that it names or one soon after. How many
  * seeds it takes from the first one on is the campaign's business ({@link MutantCampaignTest}).
  */
-@Tag("slow")
+@Tag("release")
 class MutantTest {
   private static final Path MUTANTS = Path.of("src/test/resources/mutants");
   private static final Path REPLAYS = Path.of("src/test/resources/replays");

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class TutorialTest {
   @TempDir private Path project;
 
   @Test
+  @Tag("slow")
   void bookingSurvivesTheKillOfTheLeader() throws IOException {
     Map<String, String> sources =
         SOURCE.matcher(PAGE).results().collect(toMap(it -> it.group(1), it -> it.group(2)));

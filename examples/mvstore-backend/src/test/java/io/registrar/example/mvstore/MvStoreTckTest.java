@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("release")
 class MvStoreTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {

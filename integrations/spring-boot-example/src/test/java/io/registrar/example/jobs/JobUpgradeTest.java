@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and the leader last, while keyed requests are repeated and records expire. {@code
  * -Dregistrar.release=COMMIT} takes an earlier release instead.
  */
-@Tag("full")
+@Tag("long")
 class JobUpgradeTest {
   private static final Map<String, String> VERSIONS =
       Map.of(

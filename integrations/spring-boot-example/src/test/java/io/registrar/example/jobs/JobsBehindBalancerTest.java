@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The service in round robin, through a rolling restart, kills and pauses. */
-@Tag("full")
+@Tag("long")
 class JobsBehindBalancerTest {
   private static final Duration LONG_PAUSE = Duration.ofSeconds(30);
   private static final Duration AFTER_TAKEOVER = Duration.ofSeconds(3);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A method that is due each second, through kills, pauses and a rolling restart. */
-@Tag("full")
+@Tag("long")
 class ScheduledSecondsTest {
   /** A standby may see a lock this much later than it was granted. */
   private static final long NOTICE_MILLIS = 1_000;

@@ -53,7 +53,7 @@ final class Findings {
     return text
         + "  repeat: bin/test integrations/spring-boot-tests ForwardedAlikeTest"
         + (Setup.isBoot3() ? " -Pboot-3" : "")
-        + " -Dforwarding.count=1 -Dforwarding.seed="
+        + " -Dtest.cases=1 -Dtest.seed="
         + seed
         + "\n";
   }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import io.registrar.fixture.junit.ThisRun;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -18,8 +19,8 @@ import org.springframework.boot.SpringBootVersion;
  * Sends generated requests to a leader and through its standby, and compares what comes of them.
  */
 class ForwardedAlikeTest {
-  private static final long SEED = Long.getLong("forwarding.seed", 1);
-  private static final int COUNT = Integer.getInteger("forwarding.count", Coverage.ENOUGH);
+  private static final long SEED = ThisRun.seed(1);
+  private static final int COUNT = ThisRun.cases(Coverage.ENOUGH);
 
   private final Map<Setup, ShopPair> pairs = new EnumMap<>(Setup.class);
 

@@ -2,6 +2,7 @@ package io.registrar.record.internal.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.internal.expiry.Receipt;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
@@ -24,8 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Differential fuzzing: whatever the fast path does not decline, it does exactly as Jackson. */
 @Tag("slow")
 class FastJsonTest {
-  private static final long SEED = Long.getLong("registrar.fuzz.seed", 1);
-  private static final int VALUES = Integer.getInteger("registrar.fuzz.values", 250);
+  private static final long SEED = ThisRun.seed(1);
+  private static final int VALUES = ThisRun.cases(250);
   private static final int MUTATIONS = 40;
   private static final TextBinding DIGEST = new TextBinding(Digest.class, Digest::parse);
   private static final Pattern TOKEN = Pattern.compile("\"[^\"]*\"|[\\w.-]+");

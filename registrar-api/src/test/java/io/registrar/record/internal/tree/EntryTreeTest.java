@@ -3,6 +3,7 @@ package io.registrar.record.internal.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.spi.RecordKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EntryTreeTest {
   private static final String[] LETTERS = {"a", "b", "c", "\1", "é", "\ud7ff", "\uffff", "😀"};
 
-  private final Random random = new Random(Long.getLong("registrar.fuzz.seed", 1));
+  private final Random random = new Random(ThisRun.seed(1));
   private final TreeMap<String, Note> model = new TreeMap<>(RecordKey::compareIds);
   private EntryTree<Note> tree = EntryTree.of(List.of());
 

@@ -109,7 +109,7 @@ class LoginMatrixTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("long")
   void atEveryRoute() throws Exception {
     check(DescribedRoute.all());
   }

@@ -10,6 +10,7 @@ import io.registrar.campaign.cluster.LogRules;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.campaign.cluster.Master;
 import io.registrar.campaign.cluster.Moment;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -138,7 +139,9 @@ final class Campaign implements AutoCloseable {
     List<Round> cycle = plan.possibleRounds();
     CompletableFuture<Void> nothing = CompletableFuture.completedFuture(null);
     int rounds = 0;
-    for (Deadline end = Deadline.after(plan.length()); !end.hasPassed(); ) {
+    int wanted = ThisRun.cases(0);
+    Deadline end = Deadline.after(plan.length());
+    while (wanted > 0 ? rounds < wanted : !end.hasPassed()) {
       Round round = cycle.get(rounds++ % cycle.size());
       schedule.note("ROUND " + rounds + ", " + round);
       switch (round) {

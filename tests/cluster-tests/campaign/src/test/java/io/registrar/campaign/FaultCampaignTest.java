@@ -2,6 +2,7 @@ package io.registrar.campaign;
 
 import io.registrar.campaign.cluster.Engine;
 import io.registrar.campaign.cluster.Master;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.tck.fault.FileDamage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The fault campaign on each storage; {@code docs/fault-campaign.md} describes it and its
  * properties.
  */
-@Tag("full")
+@Tag("long")
 class FaultCampaignTest {
   private static final String MUTANT = System.getProperty("campaign.mutant", "");
 
@@ -41,7 +42,7 @@ class FaultCampaignTest {
     Plan plan =
         new Plan(
             engine,
-            Long.getLong("campaign.seed", new Random().nextInt(1_000_000_000)),
+            ThisRun.seed(new Random().nextInt(1_000_000_000)),
             Duration.ofSeconds(Long.getLong("campaign.seconds", 60)),
             chosen("campaign.rounds", Round.class, Round.CYCLE),
             chosen("campaign.trials", Trial.class),

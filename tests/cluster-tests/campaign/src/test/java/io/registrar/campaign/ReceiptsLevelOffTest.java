@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Keyed writes at full rate, in terms that are shorter than the retention and have no other
  * machine's clock; {@code docs/fault-campaign.md} has the command.
  */
-@Tag("full")
+@Tag("long")
 class ReceiptsLevelOffTest {
   private static final Duration LENGTH = seconds("receipts.seconds", 600);
   private static final Duration TERM = seconds("receipts.term", 20);

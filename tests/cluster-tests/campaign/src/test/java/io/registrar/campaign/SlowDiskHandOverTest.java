@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three masters on the log, of which the leader's syncs take longer than its lease, or hang. */
-@Tag("full")
+@Tag("long")
 class SlowDiskHandOverTest {
   private final History history = new History();
   private final List<String> events = new CopyOnWriteArrayList<>();

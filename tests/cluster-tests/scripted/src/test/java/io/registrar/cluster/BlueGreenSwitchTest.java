@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * masters' address is a pair of proxies, of which one at a time is open. As on a managed database,
  * only the provider is a superuser.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BlueGreenSwitchTest {
   private static final String ADMINISTRATOR = "administrator";

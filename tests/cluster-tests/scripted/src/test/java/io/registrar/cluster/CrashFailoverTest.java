@@ -83,13 +83,13 @@ class CrashFailoverTest {
     awaitWrite(standby, BEFORE_THE_LEASE);
   }
 
-  @Tag("full")
+  @Tag("long")
   @Test
   void theSameHoldsOnMariaDb() throws Exception {
     aKillIsNoticedLongBeforeTheLeaseEndsAndAPauseIsNot(Kind.MARIADB);
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @EnumSource
   void aRestartOfTheServerOrOfAProxyDeposesNobody(Kind kind) throws Exception {
@@ -112,7 +112,7 @@ class CrashFailoverTest {
   }
 
   /** It needs a machine on which the leader gets a processor within the notice. */
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @EnumSource
   void aLeaderBehindAPathThatRefusesCallsItsDeposalOff(Kind kind) throws Exception {
@@ -137,7 +137,7 @@ class CrashFailoverTest {
     awaitWrite(standby, BEFORE_THE_LEASE);
   }
 
-  @Tag("full")
+  @Tag("long")
   @ParameterizedTest
   @EnumSource
   void releaseOneTakesOverIsNeverDeposedAndKeepsTheRecord(Kind kind) throws Exception {

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The runbook's "Records changed by hand", with the page's commands and beside a writer. */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EditedRecordsTest {
   private static final String DELETE = "delete from registrar_record where id = 'deleted'";

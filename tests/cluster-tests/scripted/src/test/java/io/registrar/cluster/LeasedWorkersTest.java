@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three processes of the example scheduler lease jobs to 200 workers, through a kill, pauses, a
  * restart of the database and a rolling restart. Five workers die at each of those.
  */
-@Tag("full")
+@Tag("long")
 class LeasedWorkersTest {
   private static final Duration LONG = Duration.ofSeconds(90);
   private static final int WORKERS = 200;

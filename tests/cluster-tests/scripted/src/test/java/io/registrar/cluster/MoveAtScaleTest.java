@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A registry with 100,000 agents and records of every kind is saved, restored and migrated from
  * each storage to the next, by the real programs, while a fleet changes it.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 2400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MoveAtScaleTest {
   private static final int AGENTS = Integer.getInteger("registrar.agents", 100_000);

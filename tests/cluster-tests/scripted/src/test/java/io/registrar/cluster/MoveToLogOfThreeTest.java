@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three masters on ZooKeeper move to a log of three while agents come and go. The commands are read
  * from the runbook; only addresses, directories and {@code systemctl} are this test's own.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MoveToLogOfThreeTest {
   private static final Duration SOON = Duration.ofMinutes(3);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.ThisRun;
 import jakarta.servlet.http.Part;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,7 +25,7 @@ class StarterFormsTest {
   private static final List<String> PIECES =
       List.of("a", "é", "😀", " ", "+", "&", "=", "%", "\r\n", "\r\n\r\n", "--", "\r\n--b:", ";");
 
-  private final Random random = new Random(Long.getLong("forms.seed", 1));
+  private final Random random = new Random(ThisRun.seed(1));
 
   private Map<String, List<String>> fields() {
     MultiValueMap<String, String> fields = new LinkedMultiValueMap<>();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two faults at once: ZooKeeper does not answer, and the wall clock is set back. */
-@Tag("full")
+@Tag("long")
 class ClockSetBackTest {
   private static final int TIMED_OUT = 42;
 

@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** The lookout goes by words that the product does not promise. Without them it would be blind. */
+@Tag("slow")
 class LookoutTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

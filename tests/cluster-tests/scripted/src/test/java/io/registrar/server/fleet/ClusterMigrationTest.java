@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three masters that keep the registry in a log among themselves move to another storage together,
  * as an operator would have them do it, under a fleet. One of them is switched off meanwhile.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ClusterMigrationTest {
   private static final int MOVED = 8;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of a large fleet when its master is killed: real processes, real HTTP, LevelDB. */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FailoverAtScaleTest {
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -12,6 +12,7 @@ import io.registrar.RegistryOrigin.Role;
 import io.registrar.RegistryState;
 import io.registrar.Witness;
 import io.registrar.cli.inspect.VerifyVerb;
+import io.registrar.fixture.junit.ThisRun;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.memory.InMemoryStorage;
@@ -55,11 +56,11 @@ import picocli.CommandLine;
  * register: afterwards one place at most is active, and whole; begun again, the move ends well, and
  * what was acknowledged is there.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 3600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KilledMoveTest {
   private static final int AGENTS = 5_000;
-  private static final int KILLS = Integer.getInteger("registrar.kills", 13);
+  private static final int KILLS = ThisRun.cases(13);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int SYNC_LIMIT_TICKS = 40;
 

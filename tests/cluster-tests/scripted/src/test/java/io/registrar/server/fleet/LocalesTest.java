@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * One store, and a master after the other on it, each on a machine that speaks another language.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LocalesTest {
   /** Three have digits of their own; some have a charset that lacks them. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Masters that do not belong where they are started, beside three that serve a fleet: each is
  * refused, is told why, and harms nothing.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LogForeignMembersTest {
   private static final int CANNOT_START = 3;

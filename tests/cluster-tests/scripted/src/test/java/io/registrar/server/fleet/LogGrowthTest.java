@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A log grows and shrinks by the operator's command while a fleet is at work: real processes, each
  * with its own disk. The leader has every record that was acknowledged.
  */
-@Tag("full")
+@Tag("long")
 class LogGrowthTest {
   private static final int AGENTS = 300;
 

@@ -22,7 +22,7 @@ import picocli.CommandLine;
  * again with the same flags, it recovers by itself, and its vote counts: without it there is no
  * majority then.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LogRecoveryTest {
   @TempDir private Path directory;

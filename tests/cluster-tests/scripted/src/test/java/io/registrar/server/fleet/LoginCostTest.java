@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * thousand agents, in turns with their secrets and without. Nothing is written, so that nothing
  * else hides the price.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LoginCostTest {
   private static final int AGENTS = 20_000;

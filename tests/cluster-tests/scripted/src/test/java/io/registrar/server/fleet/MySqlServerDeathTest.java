@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two masters under a fleet, whose MariaDB or MySQL dies and is replaced by its replica. */
-@Tag("full")
+@Tag("long")
 class MySqlServerDeathTest {
   @TempDir private Path directory;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A PostgreSQL that falls silent, is replaced by its synchronous standby, and wakes again, while
  * all masters are started anew: they know both addresses, and their witnesses.
  */
-@Tag("full")
+@Tag("long")
 class ReturningPrimaryTest {
   private static final int ROUNDS = 10;
   private static final List<Integer> MASTERS = List.of(1, 2);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * agents are at work; then the leader is killed while secrets are exchanged. Nobody is locked out,
  * and nothing is lost. {@code -Dfleet.agents=20000}.
  */
-@Tag("full")
+@Tag("long")
 @Timeout(value = 1500, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SecurityRolloutTest {
   private static final int AGENTS = Integer.getInteger("fleet.agents", 2_000);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Masters whose PostgreSQL is replaced by a standby of it. */
-@Tag("full")
+@Tag("long")
 class ServerDeathTest {
   @TempDir private Path directory;
   @AutoClose private PostgresServer server;
