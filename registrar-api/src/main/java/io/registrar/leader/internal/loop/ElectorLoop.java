@@ -1,5 +1,8 @@
 package io.registrar.leader.internal.loop;
 
+import io.registrar.leader.internal.state.FileChecks;
+import io.registrar.leader.internal.term.NextStep.Action;
+import io.registrar.leader.internal.term.NextStep;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
@@ -55,6 +58,7 @@ public final class ElectorLoop {
   private final LeaderListener listener;
   private final StepDownSignal stepDownSignal = new StepDownSignal();
   private final Candidacy candidacy;
+  private final FileChecks files;
   private final Shutdown shutdown;
   private final Optional<CrashDetection> crashDetection;
   private final Thread thread = Daemons.unstarted("leader-elector", this::run);
@@ -85,6 +89,7 @@ public final class ElectorLoop {
     this.openings =
         new StorageOpenings(
             source, state.storage, state.standingCell, state.calls, stepDownSignal, options);
+    this.files = state.monitor.files;
     this.options = options;
     this.listener = listener;
     this.shutdown = new Shutdown(options.registrar(), this::closeState);
@@ -212,53 +217,48 @@ public final class ElectorLoop {
       if (stepDownSignal.isSet()) {
         return TermEnd.CLOSED;
       }
-      boolean displaced =
-          !why.standsByAgain(AfterLostLead.EXIT) && state.monitor.files.findAnother();
-      if (displaced) {
+      NextStep next = NextStep.after(why, options.afterLostLead(), files::look, state.isRemote());
+      if (next.awaitsDirectory()) {
         awaitOwnDirectory(why);
       }
-      if (!why.standsByAgain(displaced ? AfterLostLead.STANDBY : options.afterLostLead())) {
+      if (next.action() == Action.END) {
         return why;
       }
-      state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
-      state.lateRuns.trouble().ifPresent(late -> warning.warn("a task is late", late));
-      if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
-        standBy();
-        continue;
-      }
-      warning.warn("this master does not lead, and stands by", why.explanation());
-      if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
-        openings.discard();
-      }
-      // Follow the storage before pausing, so that listeners see the next leader's changes at once.
-      state.candidates.keepWarm();
-      standBy();
-      stepDownSignal.pause(backoff.nextMillis());
-      if (why.reason() == LeaderEnd.Reason.RESIGNED && state.storage.election().isPresent()) {
-        candidacy.yieldToOthers();
-      }
+      goOn(why, next.action());
     }
   }
 
-  /**
-   * With another directory at its path, this master's memory may hold the only copy of the records.
-   * So it neither ends nor opens that path, until its own directory is back.
-   */
   private void awaitOwnDirectory(TermEnd why) throws InterruptedException {
-    boolean remote = state.storage.open().filter(OpenStorage::isRemote).isPresent();
-    if (remote && why.standsByAgain(AfterLostLead.STANDBY) && !state.monitor.files.ofStorage()) {
-      return;
-    }
     warning.warn("this master does not lead, and stays up for its records", why.explanation());
     state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
     state.candidates.keepWarm();
-    standBy();
-    while (state.monitor.files.foundAnother()) {
+    announceStandby();
+    while (files.foundAnother()) {
       stepDownSignal.pause(DIRECTORY_POLL_MILLIS);
     }
   }
 
-  /** Makes one attempt to lead, and returns why it ended. */
+  private void goOn(TermEnd why, Action action) throws InterruptedException {
+    state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
+    state.lateRuns.trouble().ifPresent(late -> warning.warn("a task is late", late));
+    if (action == Action.FOLLOW_MOVE) {
+      announceStandby();
+      return;
+    }
+    warning.warn("this master does not lead, and stands by", why.explanation());
+    if (action == Action.REOPEN) {
+      openings.discard();
+    }
+    // Follow the storage before pausing, so that listeners see the next leader's changes at once.
+    state.candidates.keepWarm();
+    announceStandby();
+    stepDownSignal.pause(backoff.nextMillis());
+    if (why.reason() == LeaderEnd.Reason.RESIGNED && state.storage.election().isPresent()) {
+      candidacy.yieldToOthers();
+    }
+  }
+
+  /** Opens the storage, stands by, takes over, leads and ends the term. Returns why that ended. */
   private TermEnd tryToLead() throws InterruptedException {
     OpenStorage storage;
     try {
@@ -270,7 +270,7 @@ public final class ElectorLoop {
     }
     Optional<ElectionLease> lease = Optional.empty();
     try {
-      lease = awaitLease(storage);
+      lease = standBy(storage);
       return takeOver(storage, lease);
     } catch (UnfitRegistryException e) {
       return Takeover.refused(e, state.standing(), state.storage);
@@ -282,7 +282,7 @@ public final class ElectorLoop {
   }
 
   /** Waits for the lease; empty if the storage has no election. */
-  private Optional<ElectionLease> awaitLease(OpenStorage storage)
+  private Optional<ElectionLease> standBy(OpenStorage storage)
       throws StorageException, UnfitRegistryException, InterruptedException {
     if (storage.election().isEmpty()) {
       candidacy.awaitChance();
@@ -290,7 +290,7 @@ public final class ElectorLoop {
     }
     Election election = storage.election().get();
     if (election instanceof Succession succession) {
-      succession.refuseWhile(() -> state.neverLeads() || !state.monitor.health().isInOrder());
+      succession.refuseWhile(() -> state.neverLeads() || !state.health().isInOrder());
       term.offerTo(succession);
     }
     state.candidates.announce();
@@ -321,7 +321,7 @@ public final class ElectorLoop {
     }
     state.candidates.keepWarm();
     state.standingCell.report(StandingEvent.Step.CANDIDACY_BEGUN);
-    standBy();
+    announceStandby();
     warmUp();
     return candidacy.campaign(election);
   }
@@ -338,7 +338,7 @@ public final class ElectorLoop {
                 registrar,
                 reporter,
                 lease,
-                () -> state.monitor.files.orStandby(options.afterLostLead())));
+                () -> files.orStandby(options.afterLostLead())));
       } catch (RuntimeException | Error e) {
         registrar.close();
         throw e;
@@ -379,7 +379,7 @@ public final class ElectorLoop {
     }
   }
 
-  private void standBy() {
+  private void announceStandby() {
     if (!standsBy) {
       standsBy = true;
       LOG.info(

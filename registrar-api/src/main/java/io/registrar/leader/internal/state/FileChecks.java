@@ -1,5 +1,6 @@
 package io.registrar.leader.internal.state;
 
+import io.registrar.leader.internal.term.NextStep.Displaced;
 import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
@@ -83,15 +84,11 @@ public final class FileChecks implements AutoCloseable {
     return foundAnother() ? AfterLostLead.STANDBY : chosen;
   }
 
-  /** Whether they have found it at the path of the storage. Does not block. */
-  public boolean ofStorage() {
-    return isAnother(check.found);
-  }
-
   /** As {@link #foundAnother}, after a fresh check. */
-  public boolean findAnother() {
+  public Displaced look() {
     Uninterruptibly.await(Deadline.after(ANSWERED_WITHIN), begin()::await);
-    return foundAnother();
+    Displaced which = isAnother(check.found) ? Displaced.STORAGE : Displaced.WORK_DIRECTORY;
+    return foundAnother() ? which : Displaced.NONE;
   }
 
   /** Begins one check, and returns its end. Does not block. */

@@ -1,0 +1,46 @@
+package io.registrar.leader.internal.term;
+
+import io.registrar.leader.AfterLostLead;
+import io.registrar.leader.internal.term.TermEnd.Remedy;
+import java.util.function.Supplier;
+
+/**
+ * What a master does after an attempt to lead.
+ *
+ * @param awaitsDirectory whether it first waits until its own directory is back at its path
+ */
+public record NextStep(boolean awaitsDirectory, Action action) {
+  /** All but the first lead to another attempt. */
+  public enum Action {
+    END,
+    FOLLOW_MOVE,
+    REOPEN,
+    PAUSE
+  }
+
+  /** Which of a master's paths leads to another directory than it has opened. */
+  public enum Displaced {
+    NONE,
+    WORK_DIRECTORY,
+    STORAGE
+  }
+
+  /**
+   * With another directory at a path, a master's memory may hold the only copy of the records. So
+   * it neither ends nor opens that path, until its own directory is back.
+   *
+   * @param look may block, and is called only if the master could end
+   */
+  public static NextStep after(
+      TermEnd why, AfterLostLead choice, Supplier<Displaced> look, boolean isRemote) {
+    Remedy remedy = why.remedy();
+    if (remedy == Remedy.STAND_BY || remedy == Remedy.FOLLOW_MOVE) {
+      return new NextStep(false, remedy == Remedy.STAND_BY ? Action.PAUSE : Action.FOLLOW_MOVE);
+    }
+    Displaced displaced = look.get();
+    boolean retries = why.standsByAgain(displaced == Displaced.NONE ? choice : AfterLostLead.STANDBY);
+    boolean needsNoDirectory = retries && isRemote && displaced == Displaced.WORK_DIRECTORY;
+    Action retry = remedy == Remedy.OPEN_AGAIN ? Action.REOPEN : Action.PAUSE;
+    return new NextStep(displaced != Displaced.NONE && !needsNoDirectory, retries ? retry : Action.END);
+  }
+}

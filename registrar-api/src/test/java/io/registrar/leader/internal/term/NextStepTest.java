@@ -1,0 +1,82 @@
+package io.registrar.leader.internal.term;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.leader.AfterLostLead;
+import io.registrar.leader.LeaderEnd.Reason;
+import io.registrar.leader.internal.term.NextStep.Action;
+import io.registrar.leader.internal.term.NextStep.Displaced;
+import io.registrar.leader.internal.term.TermEnd.Remedy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** The whole table of what a master does after an attempt to lead. */
+class NextStepTest {
+  /** Remedy, choice, displaced and remote, with * for any; then looks, waits and action. */
+  private static final String TABLE =
+      """
+      STAND_BY    *       *              *     0 false PAUSE
+      FOLLOW_MOVE *       *              *     0 false FOLLOW_MOVE
+      TRY_AGAIN   EXIT    NONE           *     1 false END
+      TRY_AGAIN   STANDBY NONE           *     1 false PAUSE
+      TRY_AGAIN   *       WORK_DIRECTORY true  1 false PAUSE
+      TRY_AGAIN   *       WORK_DIRECTORY false 1 true  PAUSE
+      TRY_AGAIN   *       STORAGE        *     1 true  PAUSE
+      OPEN_AGAIN  EXIT    NONE           *     1 false END
+      OPEN_AGAIN  STANDBY NONE           *     1 false REOPEN
+      OPEN_AGAIN  *       WORK_DIRECTORY true  1 false REOPEN
+      OPEN_AGAIN  *       WORK_DIRECTORY false 1 true  REOPEN
+      OPEN_AGAIN  *       STORAGE        *     1 true  REOPEN
+      NONE        *       NONE           *     1 false END
+      NONE        *       WORK_DIRECTORY *     1 true  END
+      NONE        *       STORAGE        *     1 true  END
+      NEW_PROCESS *       NONE           *     1 false END
+      NEW_PROCESS *       WORK_DIRECTORY *     1 true  END
+      NEW_PROCESS *       STORAGE        *     1 true  END
+      REPAIR      *       NONE           *     1 false END
+      REPAIR      *       WORK_DIRECTORY *     1 true  END
+      REPAIR      *       STORAGE        *     1 true  END
+      """;
+
+  @Test
+  void everyCaseHasOneRowAndFollowsIt() {
+    for (Remedy remedy : Remedy.values()) {
+      for (AfterLostLead choice : AfterLostLead.values()) {
+        for (Displaced displaced : Displaced.values()) {
+          check(remedy, choice, displaced, true);
+          check(remedy, choice, displaced, false);
+        }
+      }
+    }
+  }
+
+  private static void check(Remedy remedy, AfterLostLead choice, Displaced found, boolean remote) {
+    List<Object> given = List.of(remedy, choice, found, remote);
+    List<String[]> rows = new ArrayList<>(TABLE.lines().map(it -> it.split(" +")).toList());
+    for (int i = 0; i < given.size(); i++) {
+      int column = i;
+      rows.removeIf(row -> !List.of("*", given.get(column).toString()).contains(row[column]));
+    }
+    assertThat(rows).as("the rows of %s", given).hasSize(1);
+    String[] row = rows.get(0);
+    AtomicInteger looks = new AtomicInteger();
+
+    NextStep next =
+        NextStep.after(
+            new TermEnd(Reason.LOST_LEAD, "it has ended", remedy, Optional.empty()),
+            choice,
+            () -> {
+              looks.incrementAndGet();
+              return found;
+            },
+            remote);
+
+    assertThat(next)
+        .as("after %s", given)
+        .isEqualTo(new NextStep(Boolean.parseBoolean(row[5]), Action.valueOf(row[6])));
+    assertThat(looks).as("the looks after %s", given).hasValue(Integer.parseInt(row[4]));
+  }
+}
