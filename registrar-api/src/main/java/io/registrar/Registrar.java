@@ -266,7 +266,7 @@ public final class Registrar implements AutoCloseable {
    * {@code allOf} and {@code anyOf} a new one.
    */
   public CompletableFuture<Termination> terminated() {
-    return inner.commits.status.forCallers.copy();
+    return inner.commits.terminated();
   }
 
   /**
@@ -275,7 +275,7 @@ public final class Registrar implements AutoCloseable {
    * @since 1.1.0
    */
   public boolean hasTerminated() {
-    return inner.commits.status.terminated.isDone();
+    return inner.commits.hasTerminated();
   }
 
   /** How many operations wait for a commit now. */

@@ -1,5 +1,6 @@
 package io.registrar.leader;
 
+import io.registrar.leader.internal.loop.ElectorState;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
@@ -58,12 +59,14 @@ import java.util.function.Supplier;
  */
 public class LeaderElector implements AutoCloseable {
   private final ElectorLoop loop;
+  private final ElectorState state;
   private final Reads reads;
   private final SharedFuture<LeaderEnd> ended;
 
   private LeaderElector(ElectorLoop loop) {
     this.reads = new Reads(loop);
     this.loop = loop;
+    this.state = loop.state;
     this.ended = new SharedFuture<>(loop.ended());
   }
 
@@ -126,7 +129,7 @@ public class LeaderElector implements AutoCloseable {
 
     @Override
     public ElectorView view() {
-      return super.loop.state;
+      return super.state;
     }
 
     @Override
@@ -136,7 +139,7 @@ public class LeaderElector implements AutoCloseable {
 
     @Override
     public boolean neverLeads() {
-      return super.loop.state.neverLeads();
+      return super.state.neverLeads();
     }
 
     @Override
@@ -178,7 +181,7 @@ public class LeaderElector implements AutoCloseable {
 
   /** Whether this master leads, and whether it is in order, or why not. Does not block. */
   public LeaderHealth health() {
-    return loop.state.monitor.health();
+    return state.health();
   }
 
   /**
@@ -190,7 +193,7 @@ public class LeaderElector implements AutoCloseable {
    * @since 1.2.0
    */
   public List<String> warnings() {
-    return loop.state.monitor.warnings();
+    return state.warnings();
   }
 
   /**
@@ -201,7 +204,7 @@ public class LeaderElector implements AutoCloseable {
    * @since 1.3.0
    */
   public void warnOf(Supplier<Optional<String>> source) {
-    loop.state.monitor.addedWarnings.add(Objects.requireNonNull(source, "source"));
+    state.warnOf(Objects.requireNonNull(source, "source"));
   }
 
   /**
@@ -213,7 +216,7 @@ public class LeaderElector implements AutoCloseable {
    * @since 1.2.0
    */
   public Watch outOfOrder(String why) {
-    return loop.state.monitor.declare(why);
+    return state.outOfOrder(why);
   }
 
   /**
@@ -237,8 +240,8 @@ public class LeaderElector implements AutoCloseable {
    */
   public Optional<Candidate> leader() throws UnavailableException {
     return loop.registrar().isPresent()
-        ? Optional.of(loop.state.candidates.self())
-        : loop.state.candidates.leader();
+        ? Optional.of(state.candidates.self())
+        : state.candidates.leader();
   }
 
   /**
@@ -311,12 +314,12 @@ public class LeaderElector implements AutoCloseable {
    * again for each use, because the elector may reopen the storage. Does not block.
    */
   public Optional<MembershipAdmin> membership() {
-    return loop.state.storage.members();
+    return state.storage.members();
   }
 
   /** The {@linkplain Storage#gauges storage's gauges}; none while it is not open. */
   public Map<String, Long> storageGauges() {
-    return loop.state.storage.open().map(open -> open.storage().gauges()).orElse(Map.of());
+    return state.storage.open().map(open -> open.storage().gauges()).orElse(Map.of());
   }
 
   /**
@@ -324,7 +327,7 @@ public class LeaderElector implements AutoCloseable {
    * is closed. Does not block.
    */
   public Watch observe(RegistrarObserver observer) {
-    return loop.state.observers.add(observer);
+    return state.observe(observer);
   }
 
   /**

@@ -45,7 +45,7 @@ public final class CommitPath {
 
   /** Starts the threads. The owner must then call {@link #onTimer} until the end is delivered. */
   public CommitPath(
-      Recovered recovered, Storage storage, Setup setup, Ages ages, CommitListener listener) {
+      Recovered recovered, Storage storage, Setup setup, Ages ages, SizeRule sizes, CommitListener listener) {
     this.setup = setup;
     this.listener = listener;
     RegistrarOptions options = setup.options();
@@ -56,7 +56,7 @@ public final class CommitPath {
     session =
         new WatchedSession(
             recovered.session(), options.storeTimeout(), waiting.spinner(), setup.calls(), slot);
-    state = new CommittedState(recovered, storage, options, ages);
+    state = new CommittedState(recovered, storage, options, ages, sizes);
     pending = new PendingOperations(queue, options.queueCapacity());
     var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer(), slot);
     var committer = new Committer(state, session, pending, notifier, status, slot, listener);
@@ -109,6 +109,14 @@ public final class CommitPath {
       }
       throw new IllegalStateException(e.getCause());
     }
+  }
+
+  public CompletableFuture<Termination> terminated() {
+    return status.forCallers.copy();
+  }
+
+  public boolean hasTerminated() {
+    return status.terminated.isDone();
   }
 
   private void enqueue(Submission submission) {

@@ -23,11 +23,13 @@ final class CommittedState {
   private final BatchSize preferredSize;
   private final Header unknownHeaderFields;
   private final long tokenOffset;
+  private final SizeRule sizeRule;
   private volatile RegistryHeader header;
   private Registry registry;
   private AuditRing ring;
 
-  CommittedState(Recovered recovered, Storage storage, RegistrarOptions options, Ages ages) {
+  CommittedState(Recovered recovered, Storage storage, RegistrarOptions options, Ages ages, SizeRule sizeRule) {
+    this.sizeRule = sizeRule;
     limits = storage.limits();
     preferredSize = storage.usualBatch();
     unknownHeaderFields = recovered.unknownFields();
@@ -54,7 +56,7 @@ final class CommittedState {
   /** An empty batch on top of this state. */
   PendingBatch newBatch() {
     Tokens tokens = new Tokens(registry.version() + tokenOffset, 0);
-    return new PendingBatch(registry.records(), ring, tokens, limits, preferredSize);
+    return new PendingBatch(registry.records(), ring, tokens, limits, preferredSize, sizeRule);
   }
 
   /** What the storage has to write for a batch. */

@@ -37,12 +37,9 @@ import org.jspecify.annotations.Nullable;
  * SoleOperation} is alone in its batch, whose base is committed.
  */
 final class PendingBatch {
-  // What a decision adds to an agent's record, and to its commit: audit entries and removals.
-  private static final int ROOM_IN_VALUE = 256;
-  private static final int ROOM_IN_BATCH = 64 * 1024;
-
   private final Limits limits;
   private final BatchSize usual;
+  private final SizeRule sizeRule;
   private AuditRing ring;
   private Tokens tokens;
   private final List<Submission.OfOperation<?>> taken = new ArrayList<>();
@@ -57,7 +54,8 @@ final class PendingBatch {
   private boolean ahead;
   private boolean closed;
 
-  PendingBatch(Records base, AuditRing ring, Tokens tokens, Limits limits, BatchSize usual) {
+  PendingBatch(Records base, AuditRing ring, Tokens tokens, Limits limits, BatchSize usual, SizeRule sizeRule) {
+    this.sizeRule = sizeRule;
     this.tokens = tokens;
     this.limits = limits;
     this.usual = usual;
@@ -67,7 +65,7 @@ final class PendingBatch {
 
   /** An empty batch on top of this one, which is valid only if this one is committed. */
   PendingBatch following() {
-    PendingBatch next = new PendingBatch(records, ring, tokens.following(), limits, usual);
+    PendingBatch next = new PendingBatch(records, ring, tokens.following(), limits, usual, sizeRule);
     next.ahead = true;
     return next;
   }
@@ -173,15 +171,13 @@ final class PendingBatch {
 
   private Optional<String> collect(
       Set<RecordKey> edited, AuditRing.Added audited, Map<RecordKey, Optional<byte[]>> into) {
-    long agentBytes =
-        Math.min(limits.maxValueBytes() - ROOM_IN_VALUE, limits.maxBatchBytes() - ROOM_IN_BATCH);
     for (Set<RecordKey> keys : List.of(edited, audited.changed())) {
       for (RecordKey key : keys) {
         Optional<StoredRecord> stored = audited.records().shared(key);
         Optional<byte[]> value = stored.map(StoredRecord::value);
         int size = value.isPresent() ? value.get().length : 0;
-        boolean crowded = size > agentBytes && isNewDescription(key, audited.records());
-        if (crowded || size > limits.maxValueBytes()) {
+        Optional<String> objection = sizeRule.objection(key, size, records, audited.records());
+        if (objection.isPresent() || size > limits.maxValueBytes()) {
           return Optional.of(
               "the record "
                   + key
@@ -189,17 +185,12 @@ final class PendingBatch {
                   + size
                   + " bytes, and the storage's limit maxValueBytes is "
                   + limits.maxValueBytes()
-                  + (crowded ? ", of which an agent may fill " + agentBytes : ""));
+                  + objection.orElse(""));
         }
         into.put(stored.map(StoredRecord::key).orElse(key), value);
       }
     }
     return Optional.empty();
-  }
-
-  private boolean isNewDescription(RecordKey key, Records after) {
-    Function<Records, ?> info = in -> in.get(Agent.TYPE, key.id()).map(Agent::info);
-    return key.kind().equals(Agent.TYPE.kind()) && !info.apply(after).equals(info.apply(records));
   }
 
   private static long countedBytes(RecordKey key, Optional<byte[]> value) {

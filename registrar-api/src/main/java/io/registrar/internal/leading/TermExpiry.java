@@ -49,7 +49,8 @@ final class TermExpiry implements Expirer.Writer {
                 TimeLedger.termOf(recovered.header().history().newest(), records),
                 ExpiryRules.kindsOf(rules));
     stalls = new Stalls(setup.types(), clock, System::nanoTime, this::heldUpMillis);
-    commits = new CommitPath(recovered, storage, setup, clock.ages(), stalls);
+    var sizes = new AgentSizeRule(storage.limits());
+    commits = new CommitPath(recovered, storage, setup, clock.ages(), sizes, stalls);
     CompletableFuture<?> endDelivered = commits.status.endDelivered;
     endDelivered.thenRun(calls().watcher.every(CallWatcher.PERIOD, this::onTimer));
     expirer = new Expirer(rules, storage.usualBatch(), clock, stalls, System::nanoTime, this);

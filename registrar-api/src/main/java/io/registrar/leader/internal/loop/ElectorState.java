@@ -1,5 +1,10 @@
 package io.registrar.leader.internal.loop;
 
+import io.registrar.leader.internal.storage.OpenStorage;
+import io.registrar.RegistrarObserver;
+import io.registrar.watch.Watch;
+import java.util.List;
+import io.registrar.leader.LeaderHealth;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.StorageLocation;
 import io.registrar.internal.calls.CallVerdict;
@@ -35,11 +40,11 @@ import java.util.function.Supplier;
 public final class ElectorState implements ElectorView {
   final StandingCell standingCell;
   final ForeignCalls calls;
-  public final Observers observers;
+  final Observers observers;
   final LateRuns lateRuns;
   public final CurrentStorage storage;
   public final Candidates candidates;
-  public final HealthMonitor monitor;
+  final HealthMonitor monitor;
   private final boolean neverLeads;
   private final Terms terms = new Terms();
   private final PendingRepair repair = new PendingRepair();
@@ -86,6 +91,30 @@ public final class ElectorState implements ElectorView {
     try (monitor) {
       storage.close();
     }
+  }
+
+  public LeaderHealth health() {
+    return monitor.health();
+  }
+
+  public List<String> warnings() {
+    return monitor.warnings();
+  }
+
+  public void warnOf(Supplier<Optional<String>> source) {
+    monitor.addedWarnings.add(source);
+  }
+
+  public Watch outOfOrder(String why) {
+    return monitor.declare(why);
+  }
+
+  public Watch observe(RegistrarObserver observer) {
+    return observers.add(observer);
+  }
+
+  boolean isRemote() {
+    return storage.open().filter(OpenStorage::isRemote).isPresent();
   }
 
   @Override
