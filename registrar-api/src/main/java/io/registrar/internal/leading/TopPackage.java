@@ -22,7 +22,6 @@ public abstract class TopPackage extends Exceptions {
 
   public static void install(TopPackage access) {
     makeWith(access);
-    io.registrar.internal.commit.TopPackage.install(it -> access.behind(it).overdue());
     installed = access;
   }
 

@@ -1,5 +1,9 @@
 package io.registrar.architecture;
 
+import com.tngtech.archunit.core.domain.JavaPackage;
+import io.registrar.fixture.checkout.Checkout;
+import java.nio.file.Files;
+import java.io.IOException;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -212,6 +216,26 @@ class ArchitectureTest {
   }
 
   @ArchTest
+  static void theInternalPackagesKeepTheOrderOfTheManual(JavaClasses classes) throws IOException {
+    String page = Files.readString(Checkout.file("docs/architecture.md"));
+    String order = page.replaceFirst("(?s).*after it in this order:([^.]*).*", "$1");
+    List<String> parts =
+        Pattern.compile("`(\\w+)`").matcher(order).results().map(it -> "io.registrar.internal." + it.group(1)).toList();
+    assertThat(classes.getPackage("io.registrar.internal").getSubpackages())
+        .extracting(JavaPackage::getName)
+        .containsExactlyInAnyOrderElementsOf(parts);
+    for (int i = 1; i < parts.size(); i++) {
+      noClasses()
+          .that()
+          .resideInAPackage(parts.get(i))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(parts.subList(0, i).toArray(String[]::new))
+          .check(classes);
+    }
+  }
+
+  @ArchTest
   static void theElectorsPackageHasOnlyItsPromisedTypes(JavaClasses classes) {
     assertThat(classes.getPackage("io.registrar.leader").getClasses())
         .filteredOn(it -> it.isTopLevelClass() && !it.getSimpleName().equals("package-info"))
@@ -355,7 +379,7 @@ class ArchitectureTest {
         .allMatch(name -> classes.containPackage("io.registrar." + name));
   }
 
-  /** Class names are unique, except for those of public API and of shells for released jars. */
+  /** Class names are unique, except for those of public API. */
   @ArchTest
   static void classNamesAreUnique(JavaClasses classes) {
     assertThat(
@@ -367,9 +391,7 @@ class ArchitectureTest {
                         !Set.of(
                                 "package-info",
                                 "Main",
-                                "Deadline",
-                                "TopPackage",
-                                "LeadingRegistrar")
+                                "Deadline")
                             .contains(name)))
         .doesNotHaveDuplicates();
   }

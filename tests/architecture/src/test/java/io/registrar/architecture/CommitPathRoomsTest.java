@@ -20,7 +20,6 @@ import java.util.List;
 class CommitPathRoomsTest {
   private static final String COMMIT = "io.registrar.internal.commit";
   private static final String LEADING = "io.registrar.internal.leading";
-  private static final String SHELLS = COMMIT + "\\.(TopPackage|LeadingRegistrar)";
 
   @ArchTest
   static final ArchRule commitsKnowNeitherExpiryNorItsClocks =
@@ -31,23 +30,4 @@ class CommitPathRoomsTest {
           .dependOnClassesThat()
           .resideInAnyPackage(
               LEADING, "io.registrar.internal.expiry", "io.registrar.internal.time");
-
-  @ArchTest
-  static final ArchRule onlyReleasedJarsUseTheShells =
-      classes()
-          .that()
-          .haveNameMatching(SHELLS)
-          .should()
-          .onlyHaveDependentClassesThat()
-          .haveNameMatching(SHELLS + "|" + LEADING + "\\.TopPackage");
-
-  @ArchTest
-  static void theReleasedAdminPortStillLinks(JavaClasses classes) {
-    assertThat(classes.get(COMMIT + ".TopPackage").getMethods())
-        .extracting(JavaMethod::getName, it -> it.getRawReturnType().getName())
-        .contains(
-            tuple("access", COMMIT + ".TopPackage"), tuple("behind", COMMIT + ".LeadingRegistrar"));
-    assertThat(classes.get(COMMIT + ".LeadingRegistrar").getMethod("overdue").getRawReturnType())
-        .matches(it -> it.isEquivalentTo(List.class));
-  }
 }

@@ -12,9 +12,6 @@ import java.util.stream.Stream;
 
 /** Finds the internal interfaces by which our backends can do what a third party's cannot. */
 final class EqualBackends {
-  /** Only the jars of earlier releases implement these. */
-  private static final Set<String> SHELLS = Set.of("LocalFiles", "ExplainedLoss");
-
   private EqualBackends() {}
 
   /** The command uses {@code ReplaceableServer} for a verb that only SQL databases need. */
@@ -33,8 +30,7 @@ final class EqualBackends {
     }
     boolean unimplemented = type.getAllSubclasses().isEmpty();
     return type.getAllSubclasses().stream().anyMatch(EqualBackends::isOfABackend)
-        || (unimplemented && !type.getInstanceofChecksWithTypeOfSelf().isEmpty())
-        || (SHELLS.contains(type.getSimpleName()) && !type.getDirectDependenciesToSelf().isEmpty());
+        || (unimplemented && !type.getInstanceofChecksWithTypeOfSelf().isEmpty());
   }
 
   private static boolean isOfTheCore(JavaClass type) {

@@ -84,10 +84,15 @@ public final class FileChecks implements AutoCloseable {
     return foundAnother() ? AfterLostLead.STANDBY : chosen;
   }
 
+  /** Whether they have found it at the path of the storage. Does not block. */
+  public boolean ofStorage() {
+    return isAnother(check.found);
+  }
+
   /** As {@link #foundAnother}, after a fresh check. */
   public Displaced look() {
     Uninterruptibly.await(Deadline.after(ANSWERED_WITHIN), begin()::await);
-    Displaced which = isAnother(check.found) ? Displaced.STORAGE : Displaced.WORK_DIRECTORY;
+    Displaced which = ofStorage() ? Displaced.STORAGE : Displaced.WORK_DIRECTORY;
     return foundAnother() ? which : Displaced.NONE;
   }
 
