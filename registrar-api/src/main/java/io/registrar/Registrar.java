@@ -5,7 +5,7 @@ import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.leading.TopPackage;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Recovery;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
@@ -57,7 +57,7 @@ public final class Registrar implements AutoCloseable {
 
   final LeadingRegistrar inner;
 
-  Registrar(Storage storage, Setup setup, KnownRecords known) throws UnfitRegistryException {
+  Registrar(Storage storage, RegistrarSetup setup, KnownRecords known) throws UnfitRegistryException {
     boolean trusted = setup.options().isClockTrusted();
     inner =
         Recovery.run(

@@ -6,7 +6,7 @@ import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.outcome.LoggedObserver;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.record.Agent;
 import io.registrar.record.AuditEntry;
@@ -158,10 +158,10 @@ public final class RegistrarOptions {
   }
 
   /** For a master without an elector, where nobody else asks for the latest state. */
-  Setup setup() {
+  RegistrarSetup setup() {
     var limits = new CallVerdict.Limits(storeTimeout(), operationLimit());
     var calls = new ForeignCalls(new CallWatcher(limits, () -> CallVerdict.Stage.TERM));
-    return new Setup(
+    return new RegistrarSetup(
         this,
         settings.newestLevel,
         new LatestRegistry(),

@@ -2,7 +2,7 @@ package io.registrar;
 
 import io.registrar.internal.UrlSecrets;
 import io.registrar.internal.leading.LeadingRegistrar;
-import io.registrar.internal.move.LastCopy;
+import io.registrar.internal.move.MoveCutover;
 import io.registrar.internal.move.MoveTarget;
 import io.registrar.spi.Capability;
 import io.registrar.spi.IncompatibleException;
@@ -124,8 +124,8 @@ public final class RegistryMove {
 
   private Moved commitMove(Registrar registrar, MoveTarget filled)
       throws StorageException, RegistrarException, InterruptedException {
-    LastCopy last =
-        new LastCopy(filled, place.backend(), place.redactedFlags(), registrar.registry().epoch());
+    MoveCutover last =
+        new MoveCutover(filled, place.backend(), place.redactedFlags(), registrar.registry().epoch());
     if (perform(last, registrar) instanceof Outcome.Refused<Integer> refused) {
       throw new IncompatibleException(refused.reason());
     }
@@ -141,7 +141,7 @@ public final class RegistryMove {
   }
 
   /** The target is released on return, so the last copy must by then be over or withdrawn. */
-  private static Outcome<Integer> perform(LastCopy last, Registrar registrar)
+  private static Outcome<Integer> perform(MoveCutover last, Registrar registrar)
       throws RegistrarException, InterruptedException {
     if (Thread.currentThread().isInterrupted()) {
       throw new InterruptedException("interrupted before the last copy; nothing has moved");

@@ -4,7 +4,7 @@ import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.leading.TopPackage;
 import io.registrar.internal.recovery.KnownRecords;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.Storage;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Reaches the constructors that no promised signature may show. */
 final class TopPackageAccess extends TopPackage {
   @Override
-  public Registrar recover(Storage storage, Setup setup, KnownRecords known)
+  public Registrar recover(Storage storage, RegistrarSetup setup, KnownRecords known)
       throws UnfitRegistryException {
     return new Registrar(storage, setup, known);
   }

@@ -1,7 +1,7 @@
 package io.registrar;
 
 import io.registrar.internal.follow.FeedFollower;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.witness.UnfitRegistryException;
@@ -31,7 +31,7 @@ public final class WarmRegistry implements AutoCloseable {
   private final StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
 
   private WarmRegistry(Storage storage, RegistrarOptions options, Optional<Registry> known) {
-    Setup setup = options.setup();
+    RegistrarSetup setup = options.setup();
     known.ifPresent(state -> setup.latest().read(setup.latest().mark(), state, Lineage.NONE));
     follower = new FeedFollower(storage, setup, standing);
   }

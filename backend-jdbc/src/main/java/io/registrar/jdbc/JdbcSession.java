@@ -25,7 +25,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
   private final ReentrantLock calls = new ReentrantLock();
   private final ReconnectingWriter writer;
   private final SessionHead head;
-  private final Periodic keepAlive;
+  private final PeriodicProbe keepAlive;
   private final SessionState state;
 
   /**
@@ -41,7 +41,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
     this.state = new SessionState(epoch, snapshot::isOver);
     this.head = new SessionHead(database, storage.highWater(), writer, taken.head(), floor);
     this.keepAlive =
-        new Periodic("keep-alive-" + database.registry(), Duration.ZERO, this::keepAlive);
+        new PeriodicProbe("keep-alive-" + database.registry(), Duration.ZERO, this::keepAlive);
   }
 
   @Override

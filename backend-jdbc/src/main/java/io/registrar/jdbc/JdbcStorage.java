@@ -61,7 +61,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
     this.election = new LeaseElection(this);
     if (surveysHosts() || database.dialect().showsRights()) {
       resources.add(
-          new Periodic("survey-" + database.registry(), SURVEY_PERIOD, this::survey)::end);
+          new PeriodicProbe("survey-" + database.registry(), SURVEY_PERIOD, this::survey)::end);
     }
   }
 

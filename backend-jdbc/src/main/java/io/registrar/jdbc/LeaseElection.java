@@ -25,12 +25,12 @@ import org.jdbi.v3.core.Handle;
  * (rule 1), and before that only by rules 5 and 6:
  *
  * <ol>
- *   <li>The lease is one row ({@link LeaseTable}), with a term and an end by the server's clock. A
- *       bid is one conditional write, which raises the term and sets the end one period ahead. It
+ *   <li>The lease is one row ({@link LeaseTable}), with a number and an end by the server's clock. A
+ *       bid is one conditional write, which raises the number and sets the end one period ahead. It
  *       succeeds only if the lease has expired, or still has the end that the bid names under rule
- *       5 or 6. So each term has one winner. A bid that stalls may go by an earlier time, which
+ *       5 or 6. So each number has one winner. A bid that stalls may go by an earlier time, which
  *       never makes a lease look expired too soon.
- *   <li>A renewal sets the end one period ahead, but only while the row has the holder's term and
+ *   <li>A renewal sets the end one period ahead, but only while the row has the holder's number and
  *       has not expired. So none succeeds after another's bid has. A renewal may stall in the
  *       server after it has read the clock, while the holder renews on another connection. So a
  *       renewal moves the end back only if it read the clock after that end was written, which
@@ -39,10 +39,10 @@ import org.jdbi.v3.core.Handle;
  *   <li>The holder ({@link LeaseLeadership}) believes for nine tenths of a period from when it sent
  *       its last successful bid or renewal, which is before the server timed it. So its belief ends
  *       before the row expires, whatever any thread waits for. An ended belief never resumes.
- *   <li>A holder releases only its own term, and only after its belief has ended. A lease that no
+ *   <li>A holder releases only its own number, and only after its belief has ended. A lease that no
  *       campaign collects is released too ({@link LeaseBid}).
  *   <li>A candidate may replace an unexpired lease that has its own id and address, if nobody uses
- *       it: this process has stopped believing in that term, or a bid has failed and may have won
+ *       it: this process has stopped believing in that number, or a bid has failed and may have won
  *       it unnoticed.
  *   <li>A candidate may replace a lease whose end it has seen unchanged for ten of its own periods
  *       ({@link LeaseMonitor}), as after the server's clock was set back. The write that set this
@@ -60,7 +60,7 @@ import org.jdbi.v3.core.Handle;
  * <p>There is one exception: {@link #depose} ends the lease of a leader that is taken for dead,
  * unless it renews within the notice. Fencing alone protects the records then, whenever an
  * assumption fails, and while an elector on a busy machine goes on leading as it tries to regain an
- * ended lease ({@code ElectionLease}).
+ * ended lease ({@code LeaseKeeper}).
  */
 final class LeaseElection implements Election, JdbcStorage.Resource {
   static final Duration POLL_INTERVAL = PollIntervals.DEFAULT.lease();
@@ -152,8 +152,8 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     int lost = unanswered.getOrDefault(candidate, 0);
     return held.holder().equals(candidate)
         && ((lost > 0 && lost <= MOST_RETAKES)
-            || UnreleasedLeases.contain(database, held.term())
-            || lastWon.filter(last -> last.term() == held.term() && last.hasEnded()).isPresent());
+            || UnreleasedLeases.contain(database, held.leaseNumber())
+            || lastWon.filter(last -> last.leaseNumber() == held.leaseNumber() && last.hasEnded()).isPresent());
   }
 
   private Optional<LeaseLeadership> take(Candidate candidate, Optional<LeaseTable.Held> held)
@@ -162,9 +162,9 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     long asked = System.nanoTime();
     // A lease that is won later would run out before an equally slow renewal.
     Deadline deadline = Deadline.after(lease.dividedBy(2));
-    OptionalLong term;
+    OptionalLong leaseNumber;
     try {
-      term =
+      leaseNumber =
           ask(
               "take the lease (the limit is half of "
                   + database.settings().spelling().of("jdbc_lease")
@@ -175,13 +175,13 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
       unanswered.merge(candidate, 1, (before, one) -> held.isPresent() ? before + one : one);
       throw e;
     }
-    if (term.isEmpty()) {
+    if (leaseNumber.isEmpty()) {
       return Optional.empty();
     }
     unanswered.remove(candidate);
     UnreleasedLeases.forget(database);
     LeaseLeadership won =
-        storage.track(new LeaseLeadership(database, leases, candidate, term.getAsLong(), asked));
+        storage.track(new LeaseLeadership(database, leases, candidate, leaseNumber.getAsLong(), asked));
     lastWon = Optional.of(won);
     won.start(storage::untrack);
     return Optional.of(won);
@@ -223,7 +223,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     // Not the campaign's last poll: a renewal since then may be older than the leader's death.
     Optional<LeaseTable.Held> seen =
         ask("read the lease", deadline, leases::read)
-            .filter(held -> LeaseTable.identity(held.holder(), held.term()).equals(identity));
+            .filter(held -> LeaseTable.identity(held.holder(), held.leaseNumber()).equals(identity));
     if (seen.isPresent()) {
       try {
         TimeUnit.NANOSECONDS.sleep(deadline.atMost(notice).leftNanos());

@@ -31,7 +31,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   private final Database database;
   private final LeaseTable leases;
   private final Candidate holder;
-  private final long term;
+  private final long leaseNumber;
   private final long asked;
   private final Duration lease;
   private final ReentrantLock lock = new ReentrantLock();
@@ -55,11 +55,11 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   /**
    * @param asked when the lease was asked for, by {@link System#nanoTime}
    */
-  LeaseLeadership(Database database, LeaseTable leases, Candidate holder, long term, long asked) {
+  LeaseLeadership(Database database, LeaseTable leases, Candidate holder, long leaseNumber, long asked) {
     this.database = database;
     this.leases = leases;
     this.holder = holder;
-    this.term = term;
+    this.leaseNumber = leaseNumber;
     this.asked = asked;
     this.lease = database.settings().lease();
     this.validUntil = validFrom(asked);
@@ -74,12 +74,12 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
         });
   }
 
-  long term() {
-    return term;
+  long leaseNumber() {
+    return leaseNumber;
   }
 
   String identity() {
-    return LeaseTable.identity(holder, term);
+    return LeaseTable.identity(holder, leaseNumber);
   }
 
   /** Cuts the pause before the next renewal short. */
@@ -154,17 +154,17 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   private boolean renew(long sent) {
     Deadline deadline = Deadline.after(lease.multipliedBy(RENEWAL_PERCENT).dividedBy(100));
     try (BoundedConnection connection = database.borrow(deadline)) {
-      if (connection.query(deadline, handle -> leases.renew(handle, term))) {
+      if (connection.query(deadline, handle -> leases.renew(handle, leaseNumber))) {
         extend(sent);
       } else {
         end(); // first: the log may wait for a disk
-        LOG.warn("Lease number {} at {} was lost.", term, database.address());
+        LOG.warn("Lease number {} at {} was lost.", leaseNumber, database.address());
       }
       return true;
     } catch (SQLException e) {
       LOG.warn(
           "Lease number {} at {} could not be renewed: {}",
-          term,
+          leaseNumber,
           database.address(),
           SqlFailures.reason(e));
       return false;
@@ -217,12 +217,12 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     }
     Deadline deadline = Deadline.after(RESIGN);
     try (BoundedConnection connection = database.borrow(deadline)) {
-      connection.query(deadline, handle -> leases.release(handle, term));
+      connection.query(deadline, handle -> leases.release(handle, leaseNumber));
     } catch (SQLException e) {
-      UnreleasedLeases.remember(database, term);
+      UnreleasedLeases.remember(database, leaseNumber);
       LOG.warn(
           "Lease number {} at {} could not be released, and will expire: {}",
-          term,
+          leaseNumber,
           database.address(),
           SqlFailures.reason(e));
     }

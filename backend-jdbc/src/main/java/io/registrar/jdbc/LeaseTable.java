@@ -36,11 +36,11 @@ final class LeaseTable {
    *
    * @param end its expiry, as the server writes it
    */
-  record Held(Candidate holder, long term, String end) {}
+  record Held(Candidate holder, long leaseNumber, String end) {}
 
-  /** Names a leadership. The term alone would come again after a restore of the database. */
-  static String identity(Candidate holder, long term) {
-    return term + "-" + UUID.nameUUIDFromBytes(holder.id().getBytes(UTF_8));
+  /** Names a leadership. The number alone would come again after a restore of the database. */
+  static String identity(Candidate holder, long leaseNumber) {
+    return leaseNumber + "-" + UUID.nameUUIDFromBytes(holder.id().getBytes(UTF_8));
   }
 
   Optional<Held> read(Handle handle) {
@@ -59,7 +59,7 @@ final class LeaseTable {
   }
 
   /**
-   * Takes the lease if it is free, or still the one to be replaced (rule 1). Returns the new term.
+   * Takes the lease if it is free, or still the one to be replaced (rule 1). Returns the new number.
    */
   OptionalLong take(Handle handle, Candidate candidate, Optional<Held> replaced) {
     Query win =
@@ -72,18 +72,18 @@ final class LeaseTable {
   }
 
   /** Extends the lease to one period from now; false if it was lost (rule 2). */
-  boolean renew(Handle handle, long term) {
+  boolean renew(Handle handle, long leaseNumber) {
     return SqlScripts.lastCount(
-            query(handle, Sql.RENEW_LEASE).bind("term", term).bind("millis", millis))
+            query(handle, Sql.RENEW_LEASE).bind("term", leaseNumber).bind("millis", millis))
         == 1;
   }
 
   /** Releases the lease, so that the next candidate wins (rule 4). */
-  int release(Handle handle, long term) {
+  int release(Handle handle, long leaseNumber) {
     return handle
         .createUpdate(dialect.sql(Sql.RELEASE_LEASE))
         .bind("name", name)
-        .bind("term", term)
+        .bind("term", leaseNumber)
         .execute();
   }
 
@@ -92,7 +92,7 @@ final class LeaseTable {
     return handle
             .createUpdate(dialect.sql(Sql.END_UNRENEWED_LEASE))
             .bind("name", name)
-            .bind("term", seen.term())
+            .bind("term", seen.leaseNumber())
             .bind("seen", seen.end())
             .execute()
         == 1;

@@ -3,7 +3,7 @@ package io.registrar.jdbc;
 import io.registrar.internal.ReplaceableServer;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;
-import io.registrar.jdbc.internal.Successions;
+import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.OptionSpelling;
 import java.sql.Connection;
@@ -30,7 +30,7 @@ final class ServerIdentityGuard {
   private final String registry;
   private final Optional<Long> accepted;
   private final String acceptOption;
-  private final Optional<Successions> successions;
+  private final Optional<ServerReplacements> successions;
   // By system, for those that accept-system would refuse.
   private final Map<Long, String> restartAdvice = new ConcurrentHashMap<>();
   private boolean explicitlyAccepted;
@@ -42,7 +42,7 @@ final class ServerIdentityGuard {
       String registry,
       Optional<Long> accepted,
       OptionSpelling spelling,
-      Optional<Successions> successions) {
+      Optional<ServerReplacements> successions) {
     this.successions = successions;
     this.acceptOption = spelling.of("jdbc_accept_system");
     this.registry = registry;
@@ -115,7 +115,7 @@ final class ServerIdentityGuard {
       }
       known = systemId;
     }
-    Successions recorded = successions.orElseThrow();
+    ServerReplacements recorded = successions.orElseThrow();
     long found = server.systemId();
     recorded.of(known, connection).stream()
         .filter(next -> next.systemId() == found)
@@ -132,7 +132,7 @@ final class ServerIdentityGuard {
     }
   }
 
-  private synchronized void follow(long old, Successions.Successor next) {
+  private synchronized void follow(long old, ServerReplacements.Successor next) {
     if (systemId != null && systemId == old) {
       LOG.warn(
           "The registry {} is now on the system {}, which was accepted in place of {}.",

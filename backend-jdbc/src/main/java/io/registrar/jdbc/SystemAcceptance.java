@@ -4,7 +4,7 @@ import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;
-import io.registrar.jdbc.internal.Successions;
+import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
@@ -23,7 +23,7 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
 
   /** Returns false if it was recorded before. */
   boolean record() throws SQLException, StorageException {
-    Successions successions =
+    ServerReplacements successions =
         database
             .dialect()
             .successions(database.registry())
@@ -48,7 +48,7 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
                 + next
                 + ", or use a newly initialized server");
       }
-      Successions.Successor successor = new Successions.Successor(next, server.timeline());
+      ServerReplacements.Successor successor = new ServerReplacements.Successor(next, server.timeline());
       if (connection.call(deadline, raw -> successions.record(old, successor, raw))) {
         return true;
       }
@@ -70,7 +70,7 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
     }
   }
 
-  private void requireNoRival(DatabaseAddress host, Successions successions)
+  private void requireNoRival(DatabaseAddress host, ServerReplacements successions)
       throws SQLException, IncompatibleException {
     HostConnector.Login login;
     try {
@@ -92,7 +92,7 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
         String is = system == old ? " answers as" : " hides its system identifier, and may be";
         throw refused(host + is + " the old primary: stop that server first");
       }
-      Optional<Successions.Successor> rival =
+      Optional<ServerReplacements.Successor> rival =
           connection.call(deadline, raw -> successions.of(old, raw)).stream()
               .max(Comparator.comparing(it -> it.systemId() == system));
       if (rival.isPresent()) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.internal.ReplaceableServer;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;
-import io.registrar.jdbc.internal.Successions;
+import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.UnfitServerException.Reason;
 import io.registrar.spi.Header;
@@ -186,8 +186,8 @@ class ServerIdentityGuardTest {
 
   /** In its database, the system 8 was accepted on timeline 2 as the successor of 7. */
   private static ServerIdentityGuard following() {
-    Successions accepted =
-        new Successions() {
+    ServerReplacements accepted =
+        new ServerReplacements() {
           @Override
           public List<Successor> of(long old, Connection connection) {
             return old == 7 ? List.of(new Successor(8, 2)) : List.of();

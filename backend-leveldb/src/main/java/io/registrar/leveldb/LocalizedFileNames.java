@@ -49,9 +49,9 @@ final class LocalizedFileNames {
       long number = Long.parseLong(file.getValue().group(2));
       String kind = String.valueOf(file.getValue().group(3));
       if (kind.equals(".log")) {
-        move(file.getKey(), directory.resolve(PortedFileNames.logFileName(number)));
+        move(file.getKey(), directory.resolve(JavaEngineFileNames.logFileName(number)));
       } else if (kind.equals(".sst")) {
-        move(file.getKey(), directory.resolve(PortedFileNames.tableFileName(number)));
+        move(file.getKey(), directory.resolve(JavaEngineFileNames.tableFileName(number)));
       }
     }
     renameManifest(directory, files);
@@ -76,16 +76,16 @@ final class LocalizedFileNames {
 
   /** The manifest that {@code CURRENT} names exists at every step, under one name or the other. */
   private static void renameManifest(Path directory, Map<Path, Matcher> files) throws IOException {
-    Path current = directory.resolve(PortedFileNames.currentFileName());
+    Path current = directory.resolve(JavaEngineFileNames.currentFileName());
     String inUse = Files.exists(current) ? Files.readString(current).strip() : "";
     for (Map.Entry<Path, Matcher> file : files.entrySet()) {
       if (file.getValue().group().equals(inUse)) {
         long number = Long.parseLong(file.getValue().group(2));
-        Path copy = directory.resolve(PortedFileNames.descriptorFileName(number));
+        Path copy = directory.resolve(JavaEngineFileNames.descriptorFileName(number));
         Files.copy(file.getKey(), copy, StandardCopyOption.REPLACE_EXISTING);
         SyncedFiles.sync(copy);
         DurableNames.sync(directory);
-        PortedFileNames.setCurrent(directory, number);
+        JavaEngineFileNames.setCurrent(directory, number);
         DurableNames.sync(directory);
       }
     }

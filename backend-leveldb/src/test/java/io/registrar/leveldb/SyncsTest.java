@@ -106,7 +106,7 @@ class SyncsTest {
                   root.claim();
                   root.upgrade(2);
                   AcknowledgedMark.create(disk.root(), 1).close();
-                  PortedFileNames.setCurrent(disk.root(), 2);
+                  JavaEngineFileNames.setCurrent(disk.root(), 2);
                 }))
         .isEmpty();
   }

@@ -2,7 +2,7 @@ package io.registrar.log;
 
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.runtime.ReplicaListener;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Footing;
@@ -64,14 +64,14 @@ final class EntryMonitor implements ReplicaListener {
   }
 
   @Override
-  public void chosen(Position position, Entry entry, Delivery.Effect effect) {
+  public void chosen(Position position, Entry entry, ReplicaEvent.Effect effect) {
     if (entry.content() instanceof Content.Append append) {
-      if (effect == Delivery.Effect.TAKEN) {
+      if (effect == ReplicaEvent.Effect.TAKEN) {
         version = append.version();
       } else {
         withoutEffect.add(position.value());
       }
-    } else if (entry.content() instanceof Content.Cut cut && effect == Delivery.Effect.TAKEN) {
+    } else if (entry.content() instanceof Content.Cut cut && effect == ReplicaEvent.Effect.TAKEN) {
       withoutEffect.removeIf(gone -> gone < cut.base().begin().value());
     }
     reach(position.value());
@@ -88,8 +88,8 @@ final class EntryMonitor implements ReplicaListener {
   }
 
   @Override
-  public void onDelivery(Delivery delivery) {
-    if (delivery instanceof Delivery.Stopped) {
+  public void onDelivery(ReplicaEvent delivery) {
+    if (delivery instanceof ReplicaEvent.Stopped) {
       ended();
     }
   }

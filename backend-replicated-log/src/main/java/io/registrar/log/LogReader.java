@@ -2,7 +2,7 @@ package io.registrar.log;
 
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.paxos.Position;
@@ -42,8 +42,8 @@ public final class LogReader {
     Deadline deadline = Deadline.after(timeout);
     try {
       do {
-        Delivery end = loop.ask(Input.Read::new).awaitOrCancel(deadline.leftNanos());
-        if (end instanceof Delivery.Readable readable) {
+        ReplicaEvent end = loop.ask(Input.Read::new).awaitOrCancel(deadline.leftNanos());
+        if (end instanceof ReplicaEvent.Readable readable) {
           return readable.position().value();
         }
         // The replica's request queue is full; retry shortly.

@@ -3,7 +3,7 @@ package io.registrar.log;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.state.EntryRules;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.runtime.ReplicaLoop;
@@ -121,14 +121,14 @@ public final class LogWriter {
       throw new LogUnavailableException(what + " was refused: " + displaced.get(), null);
     }
     try {
-      Delivery end =
+      ReplicaEvent end =
           loop.ask(request -> new Input.Propose(request, content))
               .awaitOrCancel(deadline.leftNanos());
-      if (end instanceof Delivery.Settled settled
+      if (end instanceof ReplicaEvent.Settled settled
           && settled.result() instanceof RequestResult.Taken taken) {
         return taken.position().value();
       }
-      throw end(ReplicatedLog.refused(((Delivery.Settled) end).result(), what));
+      throw end(ReplicatedLog.refused(((ReplicaEvent.Settled) end).result(), what));
     } catch (ReplicaEndedException e) {
       throw end(new AppendUnknownException(what + " was in flight: " + e.getMessage(), e));
     }

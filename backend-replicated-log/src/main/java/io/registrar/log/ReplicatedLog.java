@@ -1,7 +1,7 @@
 package io.registrar.log;
 
 import io.registrar.internal.Causes;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.runtime.LogNode;
@@ -60,7 +60,7 @@ public final class ReplicatedLog implements AutoCloseable {
     Deadline deadline = Deadline.after(timeout);
     Bytes name = Bytes.of(owner.getBytes(StandardCharsets.UTF_8));
     awaitVote(deadline);
-    Delivery end;
+    ReplicaEvent end;
     try {
       end =
           node.loop()
@@ -69,7 +69,7 @@ public final class ReplicatedLog implements AutoCloseable {
     } catch (ReplicaEndedException e) {
       throw new LogUnavailableException(String.valueOf(e.getMessage()), e);
     }
-    if (end instanceof Delivery.Acquired acquired) {
+    if (end instanceof ReplicaEvent.Acquired acquired) {
       return new LogWriter(node.loop(), monitor, acquired.epoch());
     }
     throw new LogUnavailableException(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.runtime.LogNode;
 import io.registrar.log.internal.runtime.ReplicaListener;
@@ -80,9 +80,9 @@ class AppendInDoubtTest {
 
   private LogWriter writerOf(LogNode node) throws Exception {
     node.loop().await(ReplicaStatus::votes, CALL.toNanos());
-    Delivery begun =
+    ReplicaEvent begun =
         node.loop().ask(id -> new Input.Acquire(id, Bytes.EMPTY, 0)).awaitOrCancel(CALL.toNanos());
-    return new LogWriter(node.loop(), monitor, ((Delivery.Acquired) begun).epoch());
+    return new LogWriter(node.loop(), monitor, ((ReplicaEvent.Acquired) begun).epoch());
   }
 
   private ReplicaListener listener() {

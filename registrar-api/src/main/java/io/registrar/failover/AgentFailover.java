@@ -7,7 +7,7 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.leading.TopPackage;
 import io.registrar.operation.PruneAgents;
 import io.registrar.record.Agent;
@@ -200,7 +200,7 @@ public final class AgentFailover implements AutoCloseable {
   /** Runs a task or listener callback, and logs any failure so that tracking continues. */
   private void tell(Runnable listenerCall) {
     ForeignCalls calls = TopPackage.access().behind(registrar).calls();
-    guarded(() -> calls.run(Place.FAILOVER_LISTENER, listenerCall));
+    guarded(() -> calls.run(CallSite.FAILOVER_LISTENER, listenerCall));
   }
 
   private static void guarded(Runnable task) {

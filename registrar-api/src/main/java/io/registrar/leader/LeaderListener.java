@@ -25,7 +25,7 @@ public interface LeaderListener {
    *   <li>A run that throws is logged, shows in {@link LeaderElector#warnings}, and is followed by
    *       the next. An {@link OutOfMemoryError} ends the elector.
    *   <li>A run is interrupted when its term ends. With {@link LeaderElector#holdLead} it can
-   *       finish before a hand-over or a stop. Give sockets timeouts, because they ignore
+   *       finish before a handover or a stop. Give sockets timeouts, because they ignore
    *       interrupts.
    *   <li>If a run has not returned 10 seconds after that, its master stands by, out of order and
    *       out of the election, until it does. After five minutes the elector ends. It ends after

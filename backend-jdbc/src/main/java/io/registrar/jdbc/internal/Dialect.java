@@ -104,7 +104,7 @@ public interface Dialect {
   SqlRecords records(RegistryName registry);
 
   /** Empty where the system identifier is stored with the tables, and so moves with them. */
-  default Optional<Successions> successions(RegistryName registry) {
+  default Optional<ServerReplacements> successions(RegistryName registry) {
     return Optional.empty();
   }
 

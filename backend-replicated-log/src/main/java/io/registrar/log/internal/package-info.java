@@ -1,6 +1,6 @@
 /**
  * The log's implementation, which is independent of registries. The registry backend and the
- * command use only {@link Logs} and the interfaces in {@code port}.
+ * command use only {@link LogFactory} and the interfaces in {@code port}.
  *
  * <p>Internal: any release may change it.
  */

@@ -39,12 +39,12 @@ final class LogElection implements Election, Succession, ElectionCheck, AutoClos
 
   private final LogMember log;
   private final OptionSpelling spelling;
-  private final FirstLead firstLead;
+  private final FirstLeadGuard firstLead;
   private final LeaderAnnouncer announcer;
   private final AddressGossip gossip;
   private final LeadershipTransfer transfer;
   private final MemberReports memberReports;
-  private final SlowDiskHandOver slowDisk;
+  private final SlowDiskHandover slowDisk;
   private final Deadline discoveryDeadline = Deadline.after(DISCOVERY_WINDOW);
   private final Semaphore turn = new Semaphore(1, true);
   private boolean announced;
@@ -54,7 +54,7 @@ final class LogElection implements Election, Succession, ElectionCheck, AutoClos
 
   LogElection(
       LogMember log,
-      FirstLead firstLead,
+      FirstLeadGuard firstLead,
       RegistryStateMachine stateMachine,
       LeaderAnnouncer announcer,
       AddressGossip gossip,
@@ -68,7 +68,7 @@ final class LogElection implements Election, Succession, ElectionCheck, AutoClos
     this.gossip = gossip;
     this.transfer = transfer;
     this.memberReports = memberReports;
-    this.slowDisk = new SlowDiskHandOver(log, memberReports, transfer, this::wouldRefuse);
+    this.slowDisk = new SlowDiskHandover(log, memberReports, transfer, this::wouldRefuse);
     log.peers().eachSecond(this::checkLeadership);
     stateMachine.onElected(this::elected);
     stateMachine.onLeaseEnded(this::leaseEnded);

@@ -58,7 +58,7 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   private final LogMember log;
   private final OptionSpelling spelling;
-  private final FirstLead firstLead;
+  private final FirstLeadGuard firstLead;
   private final RegistryStateMachine stateMachine;
   private final Set<Capability> capabilities;
   private final CallGate gate;
@@ -71,7 +71,7 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   LogStorage(
       LogMember log,
-      FirstLead firstLead,
+      FirstLeadGuard firstLead,
       RegistryStateMachine stateMachine,
       Set<Capability> capabilities,
       LogElection election,

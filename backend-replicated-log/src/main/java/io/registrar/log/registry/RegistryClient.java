@@ -1,7 +1,7 @@
 package io.registrar.log.registry;
 
 import io.registrar.internal.Causes;
-import io.registrar.log.internal.Logs;
+import io.registrar.log.internal.LogFactory;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.internal.port.LogClient;
 import io.registrar.log.internal.port.MemberAddress;
@@ -53,7 +53,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
    */
   public static RegistryClient open(InetSocketAddress member, Security security)
       throws IOException {
-    return new RegistryClient(member, Logs.openClient(security));
+    return new RegistryClient(member, LogFactory.openClient(security));
   }
 
   /**

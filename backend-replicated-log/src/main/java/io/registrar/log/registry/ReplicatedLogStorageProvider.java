@@ -3,7 +3,7 @@ package io.registrar.log.registry;
 import static io.registrar.spi.internal.OptionNames.spell;
 
 import io.registrar.internal.Causes;
-import io.registrar.log.internal.Logs;
+import io.registrar.log.internal.LogFactory;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.MemberAddress;
@@ -147,9 +147,9 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
       throws StorageException {
     try {
       if (options.members().size() > 1) {
-        Logs.setAsideIfUnused(options);
+        LogFactory.setAsideIfUnused(options);
       }
-      return Logs.openMember(options, registry.text(), stateMachine, clientHandler, spelling::of);
+      return LogFactory.openMember(options, registry.text(), stateMachine, clientHandler, spelling::of);
     } catch (StoreInUseException e) {
       throw new InUseException(String.valueOf(e.getMessage()), e);
     } catch (IncompatibleStoreException e) {
@@ -186,7 +186,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
       capabilities.add(Capability.SHARED);
       capabilities.add(Capability.ELECTION);
     }
-    FirstLead firstLead = new FirstLead(options, spelling, log, stateMachine);
+    FirstLeadGuard firstLead = new FirstLeadGuard(options, spelling, log, stateMachine);
     return new LogStorage(
         log,
         firstLead,

@@ -2,7 +2,7 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.internal.consensus.step.Bounds;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +40,6 @@ class ChunkSizesTest {
   void theLargestChunkFitsIntoAnEntry() {
     long oneMoreRecord = LogStorage.LIMITS.maxValueBytes();
     assertThat(ChunkSizes.MAX_BYTES + oneMoreRecord)
-        .isLessThan(Bounds.DEFAULT.entryBytes() * 3L / 4);
+        .isLessThan(ReplicaLimits.DEFAULT.entryBytes() * 3L / 4);
   }
 }

@@ -3,7 +3,7 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.log.internal.consensus.step.Bounds;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.node.Pace;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Candidate;
@@ -62,7 +62,7 @@ class EnsembleTest {
       // No read ends before the log begins, with the last of the three.
       LogStorage first = ensemble.open(1, 1, 2, 3);
       List<FutureTask<Long>> reads = new ArrayList<>();
-      for (int n = 0; n < Bounds.DEFAULT.pending() * 3 / 2; n++) {
+      for (int n = 0; n < ReplicaLimits.DEFAULT.pending() * 3 / 2; n++) {
         FutureTask<Long> read = new FutureTask<>(() -> first.read(CALL).version());
         reads.add(read);
         Thread thread = new Thread(read, "reads-" + n);

@@ -71,8 +71,8 @@ class LogAnswersTest {
                       case "confirm", "readBarrier" -> answer;
                       default -> method.invoke(real.log(), arguments);
                     });
-    FirstLead firstLead =
-        new FirstLead(LogOptions.alone(root), real.spelling(), real.log(), real.stateMachine());
+    FirstLeadGuard firstLead =
+        new FirstLeadGuard(LogOptions.alone(root), real.spelling(), real.log(), real.stateMachine());
     storage =
         new LogStorage(
             log,

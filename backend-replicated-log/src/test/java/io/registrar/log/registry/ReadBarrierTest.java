@@ -61,8 +61,8 @@ class ReadBarrierTest {
                     default -> method.invoke(real.log(), arguments);
                   });
 
-  private final FirstLead firstLead =
-      new FirstLead(LogOptions.alone(root), real.spelling(), log, lagging);
+  private final FirstLeadGuard firstLead =
+      new FirstLeadGuard(LogOptions.alone(root), real.spelling(), log, lagging);
 
   private final class Barrier implements PendingCall {
     @Override

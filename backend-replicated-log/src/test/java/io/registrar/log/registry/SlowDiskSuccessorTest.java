@@ -70,7 +70,7 @@ class SlowDiskSuccessorTest {
             },
             any -> true);
     MemberReports reports = new MemberReports(log, id -> Optional.of("http://m" + id.value()));
-    SlowDiskHandOver handOver = new SlowDiskHandOver(log, reports, transfer, outOfOrder::contains);
+    SlowDiskHandover handOver = new SlowDiskHandover(log, reports, transfer, outOfOrder::contains);
     List<Integer> whenEnded = new ArrayList<>();
     handOver.use(first -> {}); // it holds the lease, but is still taking over
     handOver.check();
@@ -89,8 +89,8 @@ class SlowDiskSuccessorTest {
     MemberReports reports = new MemberReports(log, id -> Optional.of("http://m" + id.value()));
     LeadershipTransfer transfer =
         new LeadershipTransfer(new MemberId(1), List::of, (a, b) -> {}, any -> true);
-    try (LogCapture said = new LogCapture(SlowDiskHandOver.class.getName())) {
-      new SlowDiskHandOver(log, reports, transfer, id -> false).check();
+    try (LogCapture said = new LogCapture(SlowDiskHandover.class.getName())) {
+      new SlowDiskHandover(log, reports, transfer, id -> false).check();
       return List.copyOf(said.lines);
     }
   }

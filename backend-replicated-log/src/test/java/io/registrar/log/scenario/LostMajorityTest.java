@@ -1,10 +1,10 @@
 package io.registrar.log.scenario;
 
-import static io.registrar.log.internal.consensus.step.Disks.Finding.EVERY_LOG_LOST;
-import static io.registrar.log.internal.consensus.step.Disks.Finding.MAJORITY_LOST;
-import static io.registrar.log.internal.consensus.step.Disks.Finding.STRANGERS_UNHEARD;
-import static io.registrar.log.internal.consensus.step.Disks.Finding.UNCONFIRMED;
-import static io.registrar.log.internal.consensus.step.Disks.Finding.VOTERS_UNHEARD;
+import static io.registrar.log.internal.consensus.step.VoterDisks.Finding.EVERY_LOG_LOST;
+import static io.registrar.log.internal.consensus.step.VoterDisks.Finding.MAJORITY_LOST;
+import static io.registrar.log.internal.consensus.step.VoterDisks.Finding.STRANGERS_UNHEARD;
+import static io.registrar.log.internal.consensus.step.VoterDisks.Finding.UNCONFIRMED;
+import static io.registrar.log.internal.consensus.step.VoterDisks.Finding.VOTERS_UNHEARD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.paxos.MemberId;

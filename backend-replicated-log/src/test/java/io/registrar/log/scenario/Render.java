@@ -5,7 +5,7 @@ import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.model.Vote;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Bytes;
@@ -79,8 +79,8 @@ final class Render {
     return ballot(vote.ballot()) + " " + entry(vote.entry());
   }
 
-  static String chosen(Delivery.Chosen chosen) {
-    String effect = chosen.effect() == Delivery.Effect.NOTHING ? " (applies as nothing)" : "";
+  static String chosen(ReplicaEvent.Chosen chosen) {
+    String effect = chosen.effect() == ReplicaEvent.Effect.NOTHING ? " (applies as nothing)" : "";
     return chosen.position() + " " + entry(chosen.entry()) + effect;
   }
 
@@ -108,24 +108,24 @@ final class Render {
         .collect(Collectors.joining(" "));
   }
 
-  static String delivery(Delivery delivery, Map<Long, String> asked) {
-    if (delivery instanceof Delivery.Acquired it) {
+  static String delivery(ReplicaEvent delivery, Map<Long, String> asked) {
+    if (delivery instanceof ReplicaEvent.Acquired it) {
       return what(it.request(), asked) + ": epoch " + it.epoch() + " at " + it.position();
-    } else if (delivery instanceof Delivery.Confirmed it) {
+    } else if (delivery instanceof ReplicaEvent.Confirmed it) {
       return what(it.request(), asked) + ": still the latest, epoch " + it.epoch();
-    } else if (delivery instanceof Delivery.Readable it) {
+    } else if (delivery instanceof ReplicaEvent.Readable it) {
       return what(it.request(), asked) + ": readable at " + it.position();
-    } else if (delivery instanceof Delivery.Settled it) {
+    } else if (delivery instanceof ReplicaEvent.Settled it) {
       return what(it.request(), asked) + ": " + result(it.result());
-    } else if (delivery instanceof Delivery.Elected it) {
+    } else if (delivery instanceof ReplicaEvent.Elected it) {
       return what(it.request(), asked) + ": elected under " + it.ballot().round();
-    } else if (delivery instanceof Delivery.LeaseEnded it) {
+    } else if (delivery instanceof ReplicaEvent.LeaseEnded it) {
       return what(it.request(), asked) + ": lease ended";
-    } else if (delivery instanceof Delivery.Truncated it) {
+    } else if (delivery instanceof ReplicaEvent.Truncated it) {
       return "may delete before " + it.footing().base().begin();
-    } else if (delivery instanceof Delivery.Stopped it) {
+    } else if (delivery instanceof ReplicaEvent.Stopped it) {
       return "stops: " + it.reason();
-    } else if (delivery instanceof Delivery.Noticed it) {
+    } else if (delivery instanceof ReplicaEvent.Noticed it) {
       return "notices " + it.notice() + " about " + it.about();
     }
     throw new IllegalArgumentException("unknown delivery " + delivery);

@@ -3,7 +3,7 @@ package io.registrar.log.scenario;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.RandomSource;
@@ -198,11 +198,11 @@ final class Site {
     return taken;
   }
 
-  private void deliver(Delivery delivery) {
-    if (delivery instanceof Delivery.Chosen it) {
-      take(it.position(), it.entry(), it.effect() == Delivery.Effect.TAKEN);
+  private void deliver(ReplicaEvent delivery) {
+    if (delivery instanceof ReplicaEvent.Chosen it) {
+      take(it.position(), it.entry(), it.effect() == ReplicaEvent.Effect.TAKEN);
       trace.accept(name() + " learns " + Render.chosen(it));
-    } else if (delivery instanceof Delivery.Replay it) {
+    } else if (delivery instanceof ReplicaEvent.Replay it) {
       log.clear();
       witness = Optional.of(it.footing().base().ensemble());
       epoch = it.footing().base().epoch();
@@ -213,13 +213,13 @@ final class Site {
         take(at, entry, true);
         at = at.next();
       }
-    } else if (delivery instanceof Delivery.ResetRequired it) {
+    } else if (delivery instanceof ReplicaEvent.ResetRequired it) {
       trace.accept(name() + " must reset: " + it.cause());
       wipe();
       damage = Damage.lost(it.ensemble());
     } else {
       trace.accept(name() + " " + Render.delivery(delivery, asked));
-      if (delivery instanceof Delivery.Acquired it) {
+      if (delivery instanceof ReplicaEvent.Acquired it) {
         epoch = it.epoch();
       }
     }

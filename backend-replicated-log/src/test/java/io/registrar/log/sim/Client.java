@@ -1,7 +1,7 @@
 package io.registrar.log.sim;
 
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -138,11 +138,11 @@ final class Client {
     }
   }
 
-  void told(Delivery delivery) {
-    if (delivery instanceof Delivery.Acquired it) {
+  void told(ReplicaEvent delivery) {
+    if (delivery instanceof ReplicaEvent.Acquired it) {
       epoch = it.epoch();
       lostCount = true;
-    } else if (delivery instanceof Delivery.Settled it) {
+    } else if (delivery instanceof ReplicaEvent.Settled it) {
       boolean mine = open.remove(it.request());
       if (mine && it.result() instanceof RequestResult.Taken) {
         acknowledged++;

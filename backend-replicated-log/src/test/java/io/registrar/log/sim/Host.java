@@ -4,7 +4,7 @@ import io.registrar.log.internal.consensus.Replica;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
@@ -333,34 +333,34 @@ final class Host {
     for (Output.Load load : output.load()) {
       world.after(1 + entropy.below(3), () -> inThisLife(inLife, () -> load(load)));
     }
-    for (Delivery delivery : output.deliver()) {
+    for (ReplicaEvent delivery : output.deliver()) {
       if (inLife == life) {
         deliver(delivery);
       }
     }
   }
 
-  private void deliver(Delivery delivery) {
+  private void deliver(ReplicaEvent delivery) {
     world.told(index, delivery);
     world.oracle().told(index, delivery, store);
     client.told(delivery);
-    if (delivery instanceof Delivery.ResetRequired required) {
+    if (delivery instanceof ReplicaEvent.ResetRequired required) {
       reset(required);
-    } else if (delivery instanceof Delivery.Stopped it) {
+    } else if (delivery instanceof ReplicaEvent.Stopped it) {
       stopped = true;
       // A stray's operator is told to remove what remembers its log.
       witness = it.reason() == StopReason.FOUNDED_ALONE ? Optional.empty() : witness;
-    } else if (delivery instanceof Delivery.Truncated it) {
+    } else if (delivery instanceof ReplicaEvent.Truncated it) {
       disk.cutBelow(it.footing().base().begin().value());
-    } else if (delivery instanceof Delivery.Replay it) {
+    } else if (delivery instanceof ReplicaEvent.Replay it) {
       witness = Optional.of(it.footing().base().ensemble());
       disk.cutBelow(it.footing().base().begin().value());
     }
   }
 
-  private void reset(Delivery.ResetRequired required) {
+  private void reset(ReplicaEvent.ResetRequired required) {
     boolean harmed = suspect || disk.isRotten();
-    if (required.cause() == Delivery.ResetRequired.Cause.DAMAGED && !harmed) {
+    if (required.cause() == ReplicaEvent.ResetRequired.Cause.DAMAGED && !harmed) {
       throw new Violation("I4", "process " + index + " gives up a disk that nothing has harmed");
     }
     suspect = false;

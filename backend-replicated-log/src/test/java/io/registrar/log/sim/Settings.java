@@ -1,7 +1,7 @@
 package io.registrar.log.sim;
 
 import io.registrar.log.internal.consensus.message.ProtocolVersion;
-import io.registrar.log.internal.consensus.step.Bounds;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.paxos.Timing;
 import java.util.EnumSet;
@@ -27,7 +27,7 @@ final class Settings {
   private final long meanFaultGapMillis;
   private final long meanWorkGapMillis;
   private final boolean reckless;
-  private final Bounds bounds;
+  private final ReplicaLimits bounds;
   private final int oldVersionsPerMille;
   private final Timing timing;
   private final int ambushPerMille;
@@ -72,7 +72,7 @@ final class Settings {
     meanWorkGapMillis = random.between(20, 400);
     reckless = random.perMille(150);
     bounds =
-        new Bounds(
+        new ReplicaLimits(
             random.oneOf(1_024, 65_536),
             random.oneOf(2, 8, 64),
             random.oneOf(1, 600, 1 << 20),

@@ -2,7 +2,7 @@ package io.registrar.log.sim;
 
 import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.EnvelopeCodec;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.consensus.step.RequestId;
@@ -181,7 +181,7 @@ final class World {
     receiver.trap.arrive(() -> receiver.receive(sender.id(), frame));
   }
 
-  void told(int host, Delivery delivery) {
+  void told(int host, ReplicaEvent delivery) {
     trace.event(schedule.now(), 'd', host, host + " is told " + delivery);
   }
 

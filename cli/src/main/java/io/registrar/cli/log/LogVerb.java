@@ -4,7 +4,7 @@ import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.VerbGroup;
 import io.registrar.internal.Causes;
-import io.registrar.log.internal.Logs;
+import io.registrar.log.internal.LogFactory;
 import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ public final class LogVerb extends VerbGroup {
       throws CannotRunException {
     AtomicLong damaged = new AtomicLong();
     try {
-      Logs.offline(directory)
+      LogFactory.offline(directory)
           .dump(
               from,
               out()::println,
@@ -91,7 +91,7 @@ public final class LogVerb extends VerbGroup {
 
   private static OfflineLog.Summary summary(Path directory) throws CannotRunException {
     try {
-      return Logs.offline(directory).summary();
+      return LogFactory.offline(directory).summary();
     } catch (IOException e) {
       throw new CannotRunException(Causes.message(e), e);
     }

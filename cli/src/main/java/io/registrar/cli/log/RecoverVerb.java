@@ -4,7 +4,7 @@ import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
 import io.registrar.internal.Causes;
-import io.registrar.log.internal.Logs;
+import io.registrar.log.internal.LogFactory;
 import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -58,7 +58,7 @@ public final class RecoverVerb implements Callable<Integer> {
   @Override
   public Integer call() throws CannotRunException {
     try (FileOwnership owner = FileOwnership.preserve(List.of(directory))) {
-      OfflineLog.RecoveryPlan log = Logs.offline(directory).planRecovery();
+      OfflineLog.RecoveryPlan log = LogFactory.offline(directory).planRecovery();
       log.findings().forEach(out()::println);
       if (mode.decided) {
         Path old = log.forceNewEnsemble();

@@ -66,7 +66,7 @@ class SparkJarTest {
   @Test
   void loaderOfLevelDbsPortKnowsTheRelocatedName() throws IOException {
     try (ZipFile jar = new ZipFile(SparkHome.JAR.toFile())) {
-      assertThat(jar.getInputStream(jar.getEntry("io/registrar/leveldb/PortLoader.class")))
+      assertThat(jar.getInputStream(jar.getEntry("io/registrar/leveldb/JavaEngineLoader.class")))
           .asString(ISO_8859_1)
           .contains("spark.internal.org.iq80.leveldb.", "spark/internal/org/iq80/leveldb/impl/");
     }

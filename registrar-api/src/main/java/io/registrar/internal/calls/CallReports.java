@@ -32,13 +32,13 @@ final class CallReports {
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
           Daemons.named("registrar-report"));
-  private final Map<Place, Failure> failures = new ConcurrentSkipListMap<>();
+  private final Map<CallSite, Failure> failures = new ConcurrentSkipListMap<>();
   final Map<Object, String> failedTasks = new ConcurrentHashMap<>(); // what each last run threw
   private Map<Stuck, Duration> loggedAt = Map.of(); // confined to the timer
 
   private record Failure(String type, Deadline forgotten) {}
 
-  private record Stuck(Place place, Thread thread) {}
+  private record Stuck(CallSite place, Thread thread) {}
 
   /** Logs the calls that are new among the blocked, or due for a reminder, or have returned. */
   void update(List<ForeignCall> blocked) {
@@ -69,7 +69,7 @@ final class CallReports {
   }
 
   /** The failure's message is not kept, since it may quote a record. */
-  void threw(Place place, Throwable failure) {
+  void threw(CallSite place, Throwable failure) {
     Deadline forgotten = Deadline.after(REMINDER.plus(CallVerdict.BLOCKED_AFTER));
     failures.put(place, new Failure(failure.getClass().getName(), forgotten));
   }
@@ -79,7 +79,7 @@ final class CallReports {
         failedTasks.entrySet().stream()
             .map(
                 it ->
-                    Place.PERIODIC_TASK
+                    CallSite.PERIODIC_TASK
                         + " has thrown "
                         + it.getValue()
                         + " in its last run: "
@@ -90,7 +90,7 @@ final class CallReports {
         tasks.stream(),
         failures.entrySet().stream()
             .filter(it -> !it.getValue().forgotten.hasPassed())
-            .filter(it -> it.getKey() != Place.PERIODIC_TASK || tasks.isEmpty())
+            .filter(it -> it.getKey() != CallSite.PERIODIC_TASK || tasks.isEmpty())
             .map(it -> it.getKey() + " has thrown " + it.getValue().type));
   }
 }

@@ -33,7 +33,7 @@ public final class CallSlot implements AutoCloseable {
   /** The number of the latest call, counted from 1; 0 before the first. */
   private long calls;
 
-  private Place place = Place.OPERATION;
+  private CallSite place = CallSite.OPERATION;
 
   /**
    * The thread that runs the latest call. Another thread may have called {@code enter} on its
@@ -68,12 +68,12 @@ public final class CallSlot implements AutoCloseable {
   }
 
   /** Begins a call that runs on this thread and is expected not to block. */
-  public void enter(Place place) {
+  public void enter(CallSite place) {
     enter(place, Thread.currentThread(), Duration.ZERO);
   }
 
   /** Begins a call that has a timeout. */
-  public void enter(Place place, Thread thread, Duration allowed) {
+  public void enter(CallSite place, Thread thread, Duration allowed) {
     this.place = place;
     this.thread = thread;
     this.allowed = allowed;
@@ -87,7 +87,7 @@ public final class CallSlot implements AutoCloseable {
    * @throws GivenUp if the call was given up first
    */
   public void leave() {
-    boolean contested = awaited && (place == Place.STORAGE || watcher.hasLimit());
+    boolean contested = awaited && (place == CallSite.STORAGE || watcher.hasLimit());
     if (!contested) {
       running.setRelease(IDLE);
     } else if (!running.compareAndSet(calls, IDLE)) {

@@ -21,8 +21,8 @@ public enum CallVerdict {
   private static final Duration ALWAYS_FINE = Duration.ofSeconds(1);
 
   /** A standby makes no such calls, so it is not harmed by one that is stuck since a term. */
-  private static final Set<Place> ONLY_IN_A_TERM =
-      Set.of(Place.OPERATION, Place.CALLBACK, Place.STAMP, Place.FAILOVER_LISTENER);
+  private static final Set<CallSite> ONLY_IN_A_TERM =
+      Set.of(CallSite.OPERATION, CallSite.CALLBACK, CallSite.STAMP, CallSite.FAILOVER_LISTENER);
 
   /** The options that bear on a verdict. */
   public record Limits(Duration storeTimeout, Optional<Duration> operationLimit) {}
@@ -65,18 +65,18 @@ public enum CallVerdict {
     } else if (keepsFromServing(call, blocked, need != Need.PAST, stage, limits)) {
       return OUT_OF_ORDER;
     }
-    return blocked && call.place() != Place.LAST_COPY ? BLOCKED : FINE;
+    return blocked && call.place() != CallSite.LAST_COPY ? BLOCKED : FINE;
   }
 
   private static boolean keepsFromServing(
       ForeignCall call, boolean blocked, boolean needed, Stage stage, Limits limits) {
-    Place place = call.place();
-    if (place == Place.LAST_COPY || place == Place.WITNESS) { // the witness has its own trouble
+    CallSite place = call.place();
+    if (place == CallSite.LAST_COPY || place == CallSite.WITNESS) { // the witness has its own trouble
       return false;
-    } else if (place == Place.DIAGNOSIS) { // nothing waits for such a call
+    } else if (place == CallSite.DIAGNOSIS) { // nothing waits for such a call
       return false;
     } else if (stage != Stage.TERM) { // each takeover calls the observers, and would block too
-      return blocked && (place == Place.OBSERVER || (needed && !ONLY_IN_A_TERM.contains(place)));
+      return blocked && (place == CallSite.OBSERVER || (needed && !ONLY_IN_A_TERM.contains(place)));
     }
     boolean callersGaveUp = call.hasLasted(limits.storeTimeout());
     return needed

@@ -50,18 +50,18 @@ public final class ForeignCalls {
   }
 
   /** Watches one call of this thread until the result is closed. */
-  public CallSlot enter(Place place, Duration allowed) {
+  public CallSlot enter(CallSite place, Duration allowed) {
     CallSlot slot = slot();
     slot.enter(place, Thread.currentThread(), allowed);
     return slot;
   }
 
   /** Makes a call that must not block. What it throws is noted, and passed on. */
-  public void run(Place place, Runnable call) {
+  public void run(CallSite place, Runnable call) {
     run(place, Duration.ZERO, call);
   }
 
-  public void run(Place place, Duration allowed, Runnable call) {
+  public void run(CallSite place, Duration allowed, Runnable call) {
     make(
         place,
         allowed,
@@ -72,7 +72,7 @@ public final class ForeignCalls {
   }
 
   /** Makes a call with a timeout. An unchecked exception is noted, and passed on. */
-  public <T, X extends Exception> T make(Place place, Duration allowed, HangGuard.Call<T, X> call)
+  public <T, X extends Exception> T make(CallSite place, Duration allowed, HangGuard.Call<T, X> call)
       throws X {
     try (CallSlot watched = enter(place, allowed)) {
       return call.make();
@@ -83,14 +83,14 @@ public final class ForeignCalls {
   }
 
   /** Notes a failure for the warnings. The caller logs it. */
-  public void threw(Place place, Throwable failure) {
+  public void threw(CallSite place, Throwable failure) {
     watcher.reports.threw(place, failure);
   }
 
   /** As {@link #threw}, and names a periodic task in the warnings until {@link #forgetTask}. */
   public void taskFailed(Object task, Throwable failure) {
     watcher.reports.failedTasks.put(task, failure.getClass().getName());
-    threw(Place.PERIODIC_TASK, failure);
+    threw(CallSite.PERIODIC_TASK, failure);
   }
 
   public void forgetTask(Object task) {

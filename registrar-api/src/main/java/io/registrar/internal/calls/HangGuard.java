@@ -44,7 +44,7 @@ public final class HangGuard<E extends Exception> {
   }
 
   /** Runs a single blocking call as the task. */
-  public <T> T runOne(String thread, Place place, Duration timeout, Call<T, E> call) throws E {
+  public <T> T runOne(String thread, CallSite place, Duration timeout, Call<T, E> call) throws E {
     return run(thread, () -> watch(place, timeout, call), late -> {}, false);
   }
 
@@ -88,7 +88,7 @@ public final class HangGuard<E extends Exception> {
    * Makes a blocking call from within the task. An abandoned task makes no further call, so one
    * that wakes up late fences nobody.
    */
-  public <T, X extends Exception> T watch(Place place, Duration timeout, Call<T, X> call) throws X {
+  public <T, X extends Exception> T watch(CallSite place, Duration timeout, Call<T, X> call) throws X {
     if (abandoned) {
       throw new CancellationException("abandoned after an earlier call hung");
     }
@@ -105,7 +105,7 @@ public final class HangGuard<E extends Exception> {
 
   /** As {@link #watch}, for the last call of a failed task; an abandoned task makes it too. */
   public void cleanUp(Duration timeout, Runnable call) {
-    slot.enter(Place.STORAGE, Thread.currentThread(), timeout);
+    slot.enter(CallSite.STORAGE, Thread.currentThread(), timeout);
     call.run();
   }
 

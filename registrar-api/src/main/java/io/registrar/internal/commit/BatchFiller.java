@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * This gives 1,000 callers on a log of three about 1.2 times the rate if a sync takes 2 ms.
  */
 final class BatchFiller {
-  /** A smaller batch does not repay a commit of its own and the hand-over to another thread. */
+  /** A smaller batch does not repay a commit of its own and the switch to another thread. */
   static final int LARGE = 256;
 
   /**

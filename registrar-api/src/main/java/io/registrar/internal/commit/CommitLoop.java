@@ -6,7 +6,7 @@ import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.calls.ForeignCall;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -119,16 +119,16 @@ final class CommitLoop implements Runnable {
   /** Runs on the timer, so that callers do not wait for ever for a writer that is stuck. */
   void giveUpIfOverdue() {
     ForeignCall call = slot.overdue();
-    if (call == null || (call.place() != Place.STORAGE && committer.isCommitting())) {
+    if (call == null || (call.place() != CallSite.STORAGE && committer.isCommitting())) {
       return;
     }
-    Runnable takeOver = OutOfMemory.retrying(() -> takeOverFrom(call));
+    Runnable replacement = OutOfMemory.retrying(() -> endInPlaceOf(call));
     if (slot.giveUp(call)) {
       givenUp = call;
       try {
-        Daemons.start("registrar-take-over", takeOver);
+        Daemons.start("registrar-stuck-writer", replacement);
       } catch (OutOfMemoryError noThread) {
-        takeOver.run();
+        replacement.run();
       }
     }
   }
@@ -136,7 +136,7 @@ final class CommitLoop implements Runnable {
   /** Once the registrar has ended, waits for whichever thread closes the session. */
   void awaitSessionClosed(Thread writer, long millis) throws InterruptedException {
     ForeignCall stuck = givenUp;
-    if (stuck != null && stuck.place() != Place.STORAGE) {
+    if (stuck != null && stuck.place() != CallSite.STORAGE) {
       session.awaitBackground(millis);
     } else {
       writer.join(millis);
@@ -193,8 +193,8 @@ final class CommitLoop implements Runnable {
    * Ends the registrar in place of the stuck thread. It logs only at the end, because the log file
    * may be on the disk that hangs.
    */
-  private void takeOverFrom(ForeignCall stuck) {
-    if (stuck.place() == Place.STORAGE) {
+  private void endInPlaceOf(ForeignCall stuck) {
+    if (stuck.place() == CallSite.STORAGE) {
       SessionFailure failure = session.overdue();
       committer.endOverdue(failure);
       LOG.error("{}; the registrar is terminating", failure.termination().explanation());

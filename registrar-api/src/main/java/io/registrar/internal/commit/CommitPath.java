@@ -10,9 +10,9 @@ import io.registrar.Termination;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.edit.DraftOperation;
-import io.registrar.internal.outcome.Waiting;
+import io.registrar.internal.outcome.WaitPolicy;
 import io.registrar.internal.recovery.Recovered;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.record.Registry;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -32,7 +32,7 @@ public final class CommitPath {
   private static final Duration LAST_SAVE_WITHIN = Duration.ofSeconds(2);
 
   public final RegistrarStatus status;
-  private final Setup setup;
+  private final RegistrarSetup setup;
   private final CommitListener listener;
   private final SubmissionQueue queue;
   private final PendingOperations pending;
@@ -45,12 +45,12 @@ public final class CommitPath {
 
   /** Starts the threads. The owner must then call {@link #onTimer} until the end is delivered. */
   public CommitPath(
-      Recovered recovered, Storage storage, Setup setup, Ages ages, SizeRule sizes, CommitListener listener) {
+      Recovered recovered, Storage storage, RegistrarSetup setup, Ages ages, SizeRule sizes, CommitListener listener) {
     this.setup = setup;
     this.listener = listener;
     RegistrarOptions options = setup.options();
     status = new RegistrarStatus(recovered.registry(), recovered.witness(), setup);
-    Waiting waiting = status.waiting;
+    WaitPolicy waiting = status.waiting;
     queue = new SubmissionQueue(options.queueCapacity());
     slot = setup.calls().awaitedSlot();
     session =

@@ -6,7 +6,7 @@ import io.registrar.RegistrarObserver.BatchReport;
 import io.registrar.RegistrarObserver.Failure;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.CallSlot;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.outcome.Callbacks;
 import io.registrar.internal.outcome.OutcomeFuture;
 import io.registrar.spi.support.Deadline;
@@ -119,7 +119,7 @@ final class OutcomeNotifier {
           });
       return;
     }
-    slot.enter(Place.OBSERVER);
+    slot.enter(CallSite.OBSERVER);
     try {
       call.run();
     } finally {

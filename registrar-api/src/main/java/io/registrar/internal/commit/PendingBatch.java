@@ -3,7 +3,7 @@ package io.registrar.internal.commit;
 import io.registrar.Refusal;
 import io.registrar.internal.audit.AuditRing;
 import io.registrar.internal.calls.CallSlot;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.MoveCommit;
 import io.registrar.internal.edit.SoleOperation;
@@ -88,7 +88,7 @@ final class PendingBatch {
     closed = submission.isSole();
     long start = System.nanoTime();
     Fit fit;
-    slot.enter(closed ? Place.LAST_COPY : Place.OPERATION);
+    slot.enter(closed ? CallSite.LAST_COPY : CallSite.OPERATION);
     try {
       fit = decide(submission, clock.instant());
     } finally {

@@ -7,8 +7,8 @@ import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.outcome.OutcomeFuture;
 import io.registrar.internal.outcome.SharedFuture;
-import io.registrar.internal.outcome.Waiting;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.outcome.WaitPolicy;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.witness.WitnessUpdater;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class RegistrarStatus {
   private static final long WITNESS_BEFORE_END_MILLIS = 1_000;
 
-  public final Waiting waiting;
+  public final WaitPolicy waiting;
   public final LatestRegistry latest = new LatestRegistry();
   public final OutcomeFuture<Termination> terminated;
   public final SharedFuture<Termination> forCallers;
@@ -38,10 +38,10 @@ public final class RegistrarStatus {
   private volatile @Nullable Termination termination;
   private boolean endWatched; // confined to the timer
 
-  RegistrarStatus(Registry recovered, WitnessUpdater witness, Setup setup) {
+  RegistrarStatus(Registry recovered, WitnessUpdater witness, RegistrarSetup setup) {
     this.registry = recovered;
     this.witness = witness;
-    waiting = new Waiting(setup.calls());
+    waiting = new WaitPolicy(setup.calls());
     terminated = new OutcomeFuture<>(waiting);
     forCallers = new SharedFuture<>(terminated);
     this.electorsCopy = setup.latest();

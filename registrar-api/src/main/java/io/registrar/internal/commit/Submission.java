@@ -7,7 +7,7 @@ import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.edit.SoleOperation;
 import io.registrar.internal.outcome.OutcomeFuture;
-import io.registrar.internal.outcome.Waiting;
+import io.registrar.internal.outcome.WaitPolicy;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ sealed interface Submission {
     // The result of the latest run. Only the run in the committed batch counts.
     private @Nullable Verdict<R> verdict;
 
-    OfOperation(DraftOperation<R> operation, Principal principal, Waiting waiting) {
+    OfOperation(DraftOperation<R> operation, Principal principal, WaitPolicy waiting) {
       this.operation = operation;
       this.principal = principal;
       this.promise = new OutcomeFuture<>(waiting);
@@ -108,7 +108,7 @@ sealed interface Submission {
   final class OfConfirmation implements Submission {
     private final OutcomeFuture<Boolean> promise;
 
-    OfConfirmation(Waiting waiting) {
+    OfConfirmation(WaitPolicy waiting) {
       promise = new OutcomeFuture<>(waiting);
     }
 

@@ -4,7 +4,7 @@ import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Patience;
 import io.registrar.spi.SharedArrays;
@@ -77,7 +77,7 @@ final class WatchedSession implements AutoCloseable {
     if (commit.hasEnded()) {
       return commit.await();
     }
-    writer.enter(Place.STORAGE, Thread.currentThread(), commit.timeLeft());
+    writer.enter(CallSite.STORAGE, Thread.currentThread(), commit.timeLeft());
     try {
       return commit.await();
     } finally {
@@ -88,11 +88,11 @@ final class WatchedSession implements AutoCloseable {
   private Durable commit(Batch batch, CallSlot slot) throws StorageException {
     long start = System.nanoTime();
     long version;
-    slot.enter(Place.STORAGE, Thread.currentThread(), timeout);
+    slot.enter(CallSite.STORAGE, Thread.currentThread(), timeout);
     try {
       version = SharedArrays.commit(session, batch, commitTimeout);
     } catch (RuntimeException | Error e) {
-      calls.threw(Place.STORAGE, e);
+      calls.threw(CallSite.STORAGE, e);
       throw e;
     } finally {
       slot.leave();
@@ -105,7 +105,7 @@ final class WatchedSession implements AutoCloseable {
 
   void confirm() throws StorageException {
     confirming = true;
-    writer.enter(Place.STORAGE, Thread.currentThread(), timeout);
+    writer.enter(CallSite.STORAGE, Thread.currentThread(), timeout);
     try {
       session.confirm(timeout);
     } finally {
@@ -167,7 +167,7 @@ final class WatchedSession implements AutoCloseable {
   }
 
   private void closeSession() {
-    calls.run(Place.STORAGE, CallVerdict.BLOCKED_AFTER, session::close);
+    calls.run(CallSite.STORAGE, CallVerdict.BLOCKED_AFTER, session::close);
   }
 
   void awaitBackground(long millis) throws InterruptedException {

@@ -7,7 +7,7 @@ import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryQueue.Stamped;
 import io.registrar.internal.time.TermClock;
@@ -103,7 +103,7 @@ public final class Expirer {
   private final Map<String, Integer> arrivedRecords = new HashMap<>();
 
   /** The size of the next pass. */
-  private PassSize size;
+  private RemovalLimit size;
 
   /** A round that begins before this moment removes nothing. */
   private long pausedUntilNanos;
@@ -145,7 +145,7 @@ public final class Expirer {
     countAgainAtNanos = nanoTime.getAsLong();
     pausedUntilNanos = countAgainAtNanos;
     yieldsUntilNanos = countAgainAtNanos;
-    size = PassSize.fitting(usual);
+    size = RemovalLimit.fitting(usual);
     rules.forEach(
         rule ->
             queues.put(rule.type().kind(), new ExpiryQueue<>(rule, clock, stalls, writer.calls())));
@@ -156,7 +156,7 @@ public final class Expirer {
     thread.scheduleWithFixedDelay(
         OutOfMemory.retrying(this::round),
         FIRST_ROUND_MILLIS,
-        RoundWork.BETWEEN_ROUNDS_MILLIS,
+        RoundDuration.BETWEEN_ROUNDS_MILLIS,
         TimeUnit.MILLISECONDS);
     writer.end().thenRun(thread::shutdown);
   }
@@ -219,14 +219,14 @@ public final class Expirer {
   }
 
   /**
-   * Runs passes until no backlog is left, or until {@link RoundWork} ends the round so that workers
+   * Runs passes until no backlog is left, or until {@link RoundDuration} ends the round so that workers
    * can renew their leases.
    */
   private void removeDue() {
     var leases = stalls.thresholdsMillis(kind -> writer.records().count(kind) > 0);
     // Without leases the round has no time limit: the time of its passes is not added up, and the
     // lowest threshold is Long.MAX_VALUE.
-    RoundWork work = new RoundWork(leases.getMin(), leases.getMax(), 0, 0);
+    RoundDuration work = new RoundDuration(leases.getMin(), leases.getMax(), 0, 0);
     do {
       long begunNanos = nanoTime.getAsLong();
       long triedBefore = removedRecords + failedRemovals;
@@ -358,7 +358,7 @@ public final class Expirer {
   private void failed(Removal<?> removal, Throwable why) {
     failedRemovals++;
     removal.due().forEach(removal.queue()::failed);
-    writer.calls().threw(Place.ON_EXPIRY, Causes.find(why, Throwable.class).orElse(why));
+    writer.calls().threw(CallSite.ON_EXPIRY, Causes.find(why, Throwable.class).orElse(why));
     RecordKey first = removal.queue().rule.type().key(removal.due().get(0).id());
     if (mayWarn(first.kind())) {
       LOG.warn("the expired record {} cannot be removed; it is tried again", first, why);

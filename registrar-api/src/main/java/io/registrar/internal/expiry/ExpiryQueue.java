@@ -1,7 +1,7 @@
 package io.registrar.internal.expiry;
 
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.expiry.Overdue.Why;
 import io.registrar.internal.time.Cutoff;
 import io.registrar.internal.time.Millis;
@@ -308,7 +308,7 @@ final class ExpiryQueue<V> {
   }
 
   private Optional<Stamped> read(Records records, String id) {
-    return calls.make(Place.STAMP, Duration.ZERO, () -> stampOf(records, id));
+    return calls.make(CallSite.STAMP, Duration.ZERO, () -> stampOf(records, id));
   }
 
   private Optional<Stamped> stampOf(Records records, String id) {

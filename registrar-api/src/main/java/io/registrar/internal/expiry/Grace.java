@@ -31,13 +31,13 @@ final class Grace {
   private long begunAtMillis;
 
   /** The time for which writes have failed in this term. The sum shrinks while writes work. */
-  private FailureSum failures;
+  private FailedWriteTime failures;
 
   Grace(Duration grace, Duration retention) {
     lengthMillis = Millis.of(grace);
     thresholdMillis =
         Math.max(LOWEST_THRESHOLD_MILLIS, Math.min(lengthMillis, Millis.of(retention)) / RENEWALS);
-    failures = new FailureSum(thresholdMillis, 0);
+    failures = new FailedWriteTime(thresholdMillis, 0);
   }
 
   boolean holds(long nowMillis) {

@@ -33,7 +33,7 @@
  *       of up to T fits into the margin of step 1. A longer one is a <em>stall</em>, and G begins
  *       anew at its end.
  *   <li><b>If writes fail</b>, the periods of failure are added up, and the sum shrinks while
- *       writes work ({@code FailureSum}). A sum below T fits into the margin. A sum of T is a
+ *       writes work ({@code FailedWriteTime}). A sum below T fits into the margin. A sum of T is a
  *       stall, which ends with the next commit.
  *   <li><b>If operations wait in the queue</b>, let W be the longest turn since the last renewal.
  *       With n turns, the lease is at most 2 T + n W old. While W is at most T/4, 8 turns fit into
@@ -45,7 +45,7 @@
  *       ahead of the removal in the queue, so its wait is known when the removal runs.
  *   <li><b>Expiry's own work</b> starts no further pass once its round has spent the lowest T of
  *       all types on removals. It pauses after each round, at most for as long as it has worked
- *       ({@code RoundWork}). Renewals catch up meanwhile. Expiry's passes make callers wait too,
+ *       ({@code RoundDuration}). Renewals catch up meanwhile. Expiry's passes make callers wait too,
  *       which can prolong the extension. So while only the extension keeps a due lease, the removal
  *       of a backlog pauses for up to 2 T + 2 s.
  * </ol>
@@ -62,7 +62,7 @@
  * than T/4; add 0.1 s for rounding. D is the longest round, which without a backlog is one wait in
  * the queue and one commit. N is the number of rounds that this lease and the older due ones of its
  * type need. A round has room for 500 leases or more, unless the storage or the queue is small
- * ({@code PassSize}), so N is 1 unless more have died at once. A new term first reads all leases,
+ * ({@code RemovalLimit}), so N is 1 unless more have died at once. A new term first reads all leases,
  * 20,000 in each pass, and those rounds count too. With several types of lease and a backlog, each
  * round may also follow the pause of step 6 for another type.
  *

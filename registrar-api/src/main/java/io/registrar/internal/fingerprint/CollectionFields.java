@@ -25,7 +25,7 @@ final class CollectionFields extends ClassValue<CollectionFields.Own> {
     List<Part> fields = new ArrayList<>();
     Class<?> owner = type;
     for (; !RequestFields.isJavas(owner); owner = Objects.requireNonNull(owner.getSuperclass())) {
-      if (!Libraries.isWellKnown(owner)) {
+      if (!LibraryClasses.isWellKnown(owner)) {
         for (Field field : owner.getDeclaredFields()) {
           if (RequestFields.isLasting(field) && field.trySetAccessible()) {
             fields.add(Part.of(field));
@@ -50,7 +50,7 @@ final class CollectionFields extends ClassValue<CollectionFields.Own> {
     for (Part field : others) {
       if (RequestFields.counts(field.field())
           && field.in(container) != null
-          && !Libraries.has(field.field().getDeclaringClass())) {
+          && !LibraryClasses.has(field.field().getDeclaringClass())) {
         throw RequestFields.unfit(
             container.getClass(),
             "only its elements would count, and not its field '"

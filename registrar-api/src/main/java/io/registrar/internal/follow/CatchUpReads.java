@@ -34,8 +34,8 @@ final class CatchUpReads {
   private final LatestRegistry latest;
   private final BooleanSupplier catchesUp;
   private final Callable<Registry> verifiedRead;
-  private final SharedQuestion<Seen> head = new SharedQuestion<>(this::askForHead);
-  private final SharedQuestion<Registry> reading = new SharedQuestion<>(this::readInBackground);
+  private final CoalescedCall<Seen> head = new CoalescedCall<>(this::askForHead);
+  private final CoalescedCall<Registry> reading = new CoalescedCall<>(this::readInBackground);
   private volatile CompletableFuture<?> lastRead = CompletableFuture.completedFuture(null);
 
   /**
@@ -93,7 +93,7 @@ final class CatchUpReads {
   /** A whole read may outlast its callers, but two never run side by side. */
   private Registry readInBackground(Deadline deadline)
       throws UnavailableException, InterruptedException {
-    SharedQuestion.await(lastRead, deadline);
+    CoalescedCall.await(lastRead, deadline);
     CompletableFuture<?> over = new CompletableFuture<>();
     FutureTask<Registry> read = new FutureTask<>(verifiedRead);
     Daemons.start(
@@ -103,6 +103,6 @@ final class CatchUpReads {
           over.complete(null);
         });
     lastRead = over;
-    return SharedQuestion.await(read, deadline);
+    return CoalescedCall.await(read, deadline);
   }
 }

@@ -1,12 +1,12 @@
 package io.registrar.internal.follow;
 
 import io.registrar.RegistryState;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
 import io.registrar.internal.recovery.RegistryValidation;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.Records;
@@ -46,7 +46,7 @@ final class CommitApplier {
   private static final Logger LOG = LoggerFactory.getLogger(CommitApplier.class);
 
   private final Storage storage;
-  private final Setup setup;
+  private final RegistrarSetup setup;
   private final StandbyThread thread;
   private final LatestRegistry latest;
   private final RecordsFollower records;
@@ -69,7 +69,7 @@ final class CommitApplier {
     }
   }
 
-  CommitApplier(Storage storage, Setup setup, StandbyThread thread) {
+  CommitApplier(Storage storage, RegistrarSetup setup, StandbyThread thread) {
     this.storage = storage;
     this.setup = setup;
     this.thread = thread;
@@ -203,7 +203,7 @@ final class CommitApplier {
         setup
             .calls()
             .make(
-                Place.STORAGE,
+                CallSite.STORAGE,
                 setup.options().fetchTimeout(),
                 () ->
                     merges()

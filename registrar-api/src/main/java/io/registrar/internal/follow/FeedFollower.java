@@ -3,9 +3,9 @@ package io.registrar.internal.follow;
 import io.registrar.internal.Causes;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.GrowingPause;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.recovery.KnownRecords;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.recovery.VerifyingReader;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
@@ -53,7 +53,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
   private static final Set<Stage> EXPECTING = Set.of(Stage.LOADING, Stage.BETWEEN_ATTEMPTS);
   private static final Work CLOSED = new Work(Stage.GIVEN_UP, "the copy was closed");
 
-  private final Setup setup;
+  private final RegistrarSetup setup;
   private final LatestRegistry latest;
   private final StandingCell standing;
   private final VerifyingReader reader;
@@ -84,7 +84,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
   private record Work(Stage stage, String whyNone) {}
 
   /** Starts following, from the latest state of the setup if it has one. */
-  public FeedFollower(Storage storage, Setup setup, StandingCell standing) {
+  public FeedFollower(Storage storage, RegistrarSetup setup, StandingCell standing) {
     this.setup = setup;
     this.latest = setup.latest();
     this.standing = standing;
@@ -114,7 +114,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
         && !end.hasPassed()
         && !latest.isClosed()
         && !Thread.currentThread().isInterrupted()
-        && setup.calls().watcher.blocked().stream().noneMatch(it -> it.place() == Place.CODEC)) {
+        && setup.calls().watcher.blocked().stream().noneMatch(it -> it.place() == CallSite.CODEC)) {
       awaitQuietly(() -> work.stage != Stage.LOADING, end.atMost(PROBE).left());
     }
   }

@@ -6,7 +6,7 @@ import io.registrar.RegistrarOptions;
 import io.registrar.internal.ContextLoader;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.header.RegistryHeader;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.recovery.VerifyingReader;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.Standing.Phase;
@@ -70,7 +70,7 @@ public final class LocalCopy {
 
   private record RefusedRead(UnfitRegistryException why, Deadline readAgain) {}
 
-  private record Source(Storage storage, Setup setup, CatchUpReads current) {
+  private record Source(Storage storage, RegistrarSetup setup, CatchUpReads current) {
     VerifyingReader reader() {
       return new VerifyingReader(storage, setup);
     }
@@ -88,12 +88,12 @@ public final class LocalCopy {
   }
 
   /** With the result, whatever is read or committed becomes this copy. */
-  public Setup setup(RegistrarOptions options, RegistrarObserver observer, ForeignCalls calls) {
-    return new Setup(options, RegistryHeader.NEWEST_LEVEL, latest, observer, calls, directory);
+  public RegistrarSetup setup(RegistrarOptions options, RegistrarObserver observer, ForeignCalls calls) {
+    return new RegistrarSetup(options, RegistryHeader.NEWEST_LEVEL, latest, observer, calls, directory);
   }
 
   /** Makes this storage the source of the copy. */
-  public void attach(Storage storage, Setup setup) {
+  public void attach(Storage storage, RegistrarSetup setup) {
     lastRefusal = Optional.empty();
     // Between a term and the standby that follows it, the copy is about to catch up too.
     BooleanSupplier catchesUp =

@@ -1,7 +1,7 @@
 package io.registrar.internal.follow;
 
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.SharedArrays;
@@ -12,11 +12,11 @@ import java.time.Duration;
 record WatchedFeed(ChangeFeed inner, ForeignCalls calls) implements ChangeFeed {
   @Override
   public ChangeEvent next(Duration timeout) throws StorageException {
-    return calls.make(Place.STORAGE, timeout, () -> SharedArrays.next(inner, timeout));
+    return calls.make(CallSite.STORAGE, timeout, () -> SharedArrays.next(inner, timeout));
   }
 
   @Override
   public void close() {
-    calls.run(Place.STORAGE, inner::close);
+    calls.run(CallSite.STORAGE, inner::close);
   }
 }

@@ -12,10 +12,10 @@ import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.commit.CommitPath;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.Overdue;
-import io.registrar.internal.outcome.Waiting;
+import io.registrar.internal.outcome.WaitPolicy;
 import io.registrar.internal.recovery.FormatUpgrader;
 import io.registrar.internal.recovery.Recovered;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
@@ -34,16 +34,16 @@ import java.util.function.Consumer;
 public final class LeadingRegistrar {
   public final CommitPath commits;
   private final ContextLoader embedders = ContextLoader.current();
-  private final Setup setup;
+  private final RegistrarSetup setup;
   private final Storage storage;
   private final FormatUpgrader formats;
   private final TermExpiry expiry;
-  private final Waiting waiting;
+  private final WaitPolicy waiting;
 
   /**
    * @param clockTrusted whether the options' clock alone decides expiry
    */
-  public LeadingRegistrar(Recovered recovered, Storage storage, Setup setup, boolean clockTrusted) {
+  public LeadingRegistrar(Recovered recovered, Storage storage, RegistrarSetup setup, boolean clockTrusted) {
     this.setup = setup;
     this.storage = storage;
     formats = recovered.formats();

@@ -10,8 +10,8 @@ import io.registrar.internal.expiry.Expirer;
 import io.registrar.internal.expiry.ExpiryRule;
 import io.registrar.internal.expiry.Stalls;
 import io.registrar.internal.recovery.Recovered;
-import io.registrar.internal.recovery.Setup;
-import io.registrar.internal.time.ClockLags;
+import io.registrar.internal.recovery.RegistrarSetup;
+import io.registrar.internal.time.StampLags;
 import io.registrar.internal.time.ClockReader;
 import io.registrar.internal.time.MeasuringClock;
 import io.registrar.internal.time.TermClock;
@@ -32,9 +32,9 @@ final class TermExpiry implements Expirer.Writer {
   final Stalls stalls;
   final CommitPath commits;
   final Expirer expirer;
-  private final Setup setup;
+  private final RegistrarSetup setup;
 
-  TermExpiry(Recovered recovered, Storage storage, Setup setup, boolean clockTrusted) {
+  TermExpiry(Recovered recovered, Storage storage, RegistrarSetup setup, boolean clockTrusted) {
     this.setup = setup;
     List<ExpiryRule<?>> rules = ExpiryRules.rulesOf(setup.types());
     Records records = recovered.registry().records();
@@ -44,7 +44,7 @@ final class TermExpiry implements Expirer.Writer {
             : new MeasuringClock(
                 setup.options().clock(),
                 System::nanoTime,
-                ClockLags.of(records, System::nanoTime, this::submit),
+                StampLags.of(records, System::nanoTime, this::submit),
                 records,
                 TimeLedger.termOf(recovered.header().history().newest(), records),
                 ExpiryRules.kindsOf(rules));

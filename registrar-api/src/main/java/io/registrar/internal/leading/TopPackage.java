@@ -6,7 +6,7 @@ import io.registrar.Registrar;
 import io.registrar.internal.commit.Exceptions;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.recovery.KnownRecords;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.Storage;
 import java.lang.invoke.MethodHandles;
@@ -37,7 +37,7 @@ public abstract class TopPackage extends Exceptions {
   }
 
   /** No lease expires in the result before {@link LeadingRegistrar#handedOut}. */
-  public abstract Registrar recover(Storage storage, Setup setup, KnownRecords known)
+  public abstract Registrar recover(Storage storage, RegistrarSetup setup, KnownRecords known)
       throws UnfitRegistryException;
 
   public abstract LeadingRegistrar behind(Registrar registrar);

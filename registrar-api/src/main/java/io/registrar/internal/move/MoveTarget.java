@@ -9,7 +9,7 @@ import io.registrar.internal.Sharing;
 import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.HangGuard;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.header.StoredRegistry;
@@ -184,7 +184,7 @@ public final class MoveTarget implements AutoCloseable {
     new HangGuard<StorageException>(new ForeignCalls(), hung -> new UnavailableException(late))
         .runOne(
             "registrar-move",
-            Place.STORAGE,
+            CallSite.STORAGE,
             timeout,
             () -> {
               step.run();

@@ -3,7 +3,7 @@ package io.registrar.internal.outcome;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,7 +39,7 @@ public final class Callbacks {
     slot = calls.slot();
     awaited =
         new AwaitedOutcomes(
-            task -> new Runner(() -> calls.run(Place.CALLBACK, task), THREAD + "-awaited"));
+            task -> new Runner(() -> calls.run(CallSite.CALLBACK, task), THREAD + "-awaited"));
   }
 
   /** Starts the thread now: later the system may have none to give. */
@@ -53,7 +53,7 @@ public final class Callbacks {
         OutOfMemory.retrying(
             () -> {
               for (OutcomeFuture<?> future : settled) {
-                slot.enter(Place.CALLBACK);
+                slot.enter(CallSite.CALLBACK);
                 future.deliver();
                 awaited.endTurn();
               }
@@ -67,7 +67,7 @@ public final class Callbacks {
       executor.execute(
           OutOfMemory.retrying(
               () -> {
-                slot.enter(Place.CALLBACK);
+                slot.enter(CallSite.CALLBACK);
                 last.run();
                 awaited.endTurn();
                 slot.close();

@@ -3,7 +3,7 @@ package io.registrar.internal.outcome;
 import io.registrar.RegistrarObserver;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +46,7 @@ public final class LoggedObserver implements RegistrarObserver {
 
   private void callSafely(Runnable callback) {
     try {
-      calls.run(Place.OBSERVER, callback);
+      calls.run(CallSite.OBSERVER, callback);
     } catch (Throwable fault) {
       failure.warn("the observer " + inner + " failed; the registrar continues", fault);
     }

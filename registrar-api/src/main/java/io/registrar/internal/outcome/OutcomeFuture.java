@@ -32,7 +32,7 @@ public final class OutcomeFuture<T> extends CompletableFuture<T> {
   }
 
   private final AtomicReference<@Nullable Claim> claim = new AtomicReference<>();
-  private final Waiting waiting;
+  private final WaitPolicy waiting;
   private volatile @Nullable T early;
   private volatile @Nullable Throwable failure;
 
@@ -42,7 +42,7 @@ public final class OutcomeFuture<T> extends CompletableFuture<T> {
   @GuardedBy("this")
   private boolean awaitedByCallback;
 
-  public OutcomeFuture(Waiting waiting) {
+  public OutcomeFuture(WaitPolicy waiting) {
     this.waiting = waiting;
   }
 

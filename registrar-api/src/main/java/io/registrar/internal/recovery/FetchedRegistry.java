@@ -3,7 +3,7 @@ package io.registrar.internal.recovery;
 import io.registrar.internal.Causes;
 import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.calls.HangGuard;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.Unreadable;
@@ -36,12 +36,12 @@ record FetchedRegistry(
    *
    * @throws UnfitRegistryException if this program may not lead that registry, or it is damaged
    */
-  static FetchedRegistry read(Snapshot snapshot, RegistryValidation registryValidation, Setup setup)
+  static FetchedRegistry read(Snapshot snapshot, RegistryValidation registryValidation, RegistrarSetup setup)
       throws StorageException, UnfitRegistryException {
     Duration timeout = setup.options().fetchTimeout();
     return read(
         snapshot,
-        () -> setup.calls().make(Place.STORAGE, timeout, () -> SharedArrays.next(snapshot)),
+        () -> setup.calls().make(CallSite.STORAGE, timeout, () -> SharedArrays.next(snapshot)),
         registryValidation,
         setup);
   }
@@ -51,7 +51,7 @@ record FetchedRegistry(
       Snapshot snapshot,
       HangGuard.Call<Optional<StoredRecord>, StorageException> nextRecord,
       RegistryValidation registryValidation,
-      Setup setup)
+      RegistrarSetup setup)
       throws StorageException, UnfitRegistryException {
     Optional<RegistryHeader> found = registryValidation.check(snapshot);
     RecordsLoader loader =

@@ -5,7 +5,7 @@ import io.registrar.Witness;
 import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.ForeignCall;
 import io.registrar.internal.calls.HangGuard;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
@@ -53,12 +53,12 @@ public final class Recovery {
 
   private final Storage storage;
   private final RegistrarOptions options;
-  private final Setup setup;
+  private final RegistrarSetup setup;
   private final KnownRecords warm;
   private final boolean clockTrusted;
   private final HangGuard<UnfitRegistryException> guard;
 
-  private Recovery(Storage storage, Setup setup, KnownRecords warm, boolean clockTrusted) {
+  private Recovery(Storage storage, RegistrarSetup setup, KnownRecords warm, boolean clockTrusted) {
     this.clockTrusted = clockTrusted;
     this.storage = storage;
     this.options = setup.options();
@@ -76,7 +76,7 @@ public final class Recovery {
    */
   public static <T> T run(
       Storage storage,
-      Setup setup,
+      RegistrarSetup setup,
       KnownRecords warm,
       boolean clockTrusted,
       Function<Recovered, T> start,
@@ -111,7 +111,7 @@ public final class Recovery {
       validation.check(reading(() -> StoredRegistry.head(storage, options.fetchTimeout())));
       StorageSession session =
           reading(() -> storage.acquire(options.master().id(), Floor.NONE, options.fetchTimeout()));
-      return takeOver(session, validation, mark, start);
+      return verifyAndCommit(session, validation, mark, start);
     } catch (CommitUnknownException e) {
       throw new UnfitRegistryException(
           "it is not known whether the first commit took effect; restart to find out: "
@@ -122,7 +122,7 @@ public final class Recovery {
     }
   }
 
-  private <T> T takeOver(
+  private <T> T verifyAndCommit(
       StorageSession session,
       RegistryValidation validation,
       LatestRegistry.Mark mark,
@@ -148,16 +148,16 @@ public final class Recovery {
   }
 
   private <T> T reading(HangGuard.Call<T, StorageException> call) throws StorageException {
-    return guard.watch(Place.STORAGE, options.fetchTimeout(), call);
+    return guard.watch(CallSite.STORAGE, options.fetchTimeout(), call);
   }
 
   private <T> T writing(HangGuard.Call<T, StorageException> call) throws StorageException {
-    return guard.watch(Place.STORAGE, options.storeTimeout(), call);
+    return guard.watch(CallSite.STORAGE, options.storeTimeout(), call);
   }
 
   private <T> T onWitness(HangGuard.Call<T, UnfitRegistryException> call)
       throws UnfitRegistryException {
-    return guard.watch(Place.WITNESS, options.storeTimeout(), call);
+    return guard.watch(CallSite.WITNESS, options.storeTimeout(), call);
   }
 
   private static UnfitRegistryException storageHangs(Duration waited) {

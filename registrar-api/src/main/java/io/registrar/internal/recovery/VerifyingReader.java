@@ -2,7 +2,7 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.calls.HangGuard;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
@@ -26,10 +26,10 @@ import java.util.function.LongFunction;
  */
 public final class VerifyingReader {
   private final Storage storage;
-  private final Setup setup;
+  private final RegistrarSetup setup;
   private final RegistrarOptions options;
 
-  public VerifyingReader(Storage storage, Setup setup) {
+  public VerifyingReader(Storage storage, RegistrarSetup setup) {
     this.storage = storage;
     this.setup = setup;
     this.options = setup.options();
@@ -101,7 +101,7 @@ public final class VerifyingReader {
 
   private <T> T calling(Duration timeout, HangGuard.Call<T, StorageException> call)
       throws StorageException {
-    return setup.calls().make(Place.STORAGE, timeout, call);
+    return setup.calls().make(CallSite.STORAGE, timeout, call);
   }
 
   private record Found(Registry registry, Header header) {}

@@ -71,7 +71,7 @@ public final class MeasuringClock implements TermClock {
   public MeasuringClock(
       Clock local,
       LongSupplier nanoTime,
-      ClockLags lags,
+      StampLags lags,
       Records recovered,
       String term,
       List<String> kinds) {

@@ -130,8 +130,8 @@ record TimeEvidence(
     Duration greatest = Duration.ZERO;
     for (Lag lag : lags) {
       boolean counts =
-          Millis.shift(lag.until(), ClockLags.UNNOTED).isAfter(cutoff.before())
-              && lag.knownFor().minus(ClockLags.UNNOTED).compareTo(kept) < 0;
+          Millis.shift(lag.until(), StampLags.UNNOTED).isAfter(cutoff.before())
+              && lag.knownFor().minus(StampLags.UNNOTED).compareTo(kept) < 0;
       if (counts && lag.length().compareTo(greatest) > 0) {
         greatest = lag.length();
       }
@@ -150,7 +150,7 @@ record TimeEvidence(
    * <p>Once an operator confirms the time, the unchecked stamps of earlier terms are no longer
    * doubted. The stamps that remain doubted are assumed to be behind by a known lag, or by a lag
    * too small to be noted. The cutoff is then no earlier than {@code withLags} minus {@link
-   * ClockLags#UNNOTED}. The assumption is certain for this term's stamps, because this leader has
+   * StampLags#UNNOTED}. The assumption is certain for this term's stamps, because this leader has
    * compared them with the operator's time.
    */
   private Cutoff sparingDoubtedStamps(Cutoff withLags, Duration kept) {
@@ -164,7 +164,7 @@ record TimeEvidence(
                     || (interval.trust() == Trust.UNCHECKED && (ofThisTerm || !confirmed)));
     Cutoff belowAll = new Cutoff(Millis.toInstant(lowest), Bound.DOUBTED_STAMPS);
     return confirmed
-        ? belowAll.or(withLags.earlierBy(ClockLags.UNNOTED, Bound.DOUBTED_STAMPS))
+        ? belowAll.or(withLags.earlierBy(StampLags.UNNOTED, Bound.DOUBTED_STAMPS))
         : belowAll;
   }
 

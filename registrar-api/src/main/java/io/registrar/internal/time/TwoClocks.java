@@ -31,7 +31,7 @@ public final class TwoClocks implements Ages {
   private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
 
   private final Clock local;
-  private final ClockLags lags;
+  private final StampLags lags;
   private final LongSupplier nanoTime;
   private final Reading begin;
 
@@ -66,14 +66,14 @@ public final class TwoClocks implements Ages {
     this(
         local,
         nanoTime,
-        new ClockLags(List.of(), nanoTime, CompletableFuture::completedFuture),
+        new StampLags(List.of(), nanoTime, CompletableFuture::completedFuture),
         List.of());
   }
 
   /**
    * @param earlier what earlier terms have measured
    */
-  TwoClocks(Clock local, LongSupplier nanoTime, ClockLags lags, List<Interval> earlier) {
+  TwoClocks(Clock local, LongSupplier nanoTime, StampLags lags, List<Interval> earlier) {
     this.lags = lags;
     this.local = local;
     this.nanoTime = nanoTime;

@@ -4,7 +4,7 @@ import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.HangGuard;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.spi.RegistryName;
@@ -207,7 +207,7 @@ public final class WitnessCheck {
       throws UnwritableWitnessException {
     try {
       return new HangGuard<>(calls, hung -> new IOException("its disk hangs"))
-          .runOne("registrar-witness", Place.WITNESS, Duration.ZERO, write);
+          .runOne("registrar-witness", CallSite.WITNESS, Duration.ZERO, write);
     } catch (IOException e) {
       throw new UnwritableWitnessException(witness.file(), e);
     }

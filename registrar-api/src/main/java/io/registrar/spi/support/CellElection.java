@@ -29,7 +29,7 @@ public final class CellElection implements Election, AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(200);
   private static final Duration LAST_CALLS = Duration.ofMillis(900);
 
-  private final CellSeat seat;
+  private final CellDriver seat;
   private final CellCalls asking;
 
   /** Renewals have threads of their own, so that campaigns and queries cannot delay them. */
@@ -44,7 +44,7 @@ public final class CellElection implements Election, AutoCloseable {
    */
   public CellElection(ElectionCell cell, String place, Duration lease) {
     this.seat =
-        new CellSeat(
+        new CellDriver(
             Objects.requireNonNull(cell, "cell"),
             Objects.requireNonNull(place, "place"),
             CellNote.requireLease(lease).truncatedTo(ChronoUnit.MILLIS));

@@ -17,18 +17,18 @@ final class CellLeadership implements Leadership {
 
   private static final Duration RETRY = Duration.ofMillis(50);
 
-  private final CellSeat seat;
+  private final CellDriver seat;
   private final CellCalls calls;
   private final long term;
   private final AtomicBoolean resigned = new AtomicBoolean();
 
-  private CellLeadership(CellSeat seat, CellCalls calls, long term) {
+  private CellLeadership(CellDriver seat, CellCalls calls, long term) {
     this.seat = seat;
     this.calls = calls;
     this.term = term;
   }
 
-  static Leadership start(CellSeat seat, CellCalls calls, long term) {
+  static Leadership start(CellDriver seat, CellCalls calls, long term) {
     CellLeadership leadership = new CellLeadership(seat, calls, term);
     CellCalls.daemon("registrar-cell-lease", leadership::renewUntilEnd).start();
     return leadership;
@@ -63,7 +63,7 @@ final class CellLeadership implements Leadership {
   }
 
   /** After one silent call, a term has time left for another read and write. */
-  private static Duration limit(CellSeat seat) {
+  private static Duration limit(CellDriver seat) {
     return seat.lease().dividedBy(4);
   }
 
@@ -76,7 +76,7 @@ final class CellLeadership implements Leadership {
   }
 
   /** Vacates the cell if it holds a void note of this seat. An interrupt does not prevent that. */
-  static void release(CellSeat seat, CellCalls calls) {
+  static void release(CellDriver seat, CellCalls calls) {
     Deadline deadline = Deadline.after(RELEASE);
     boolean interrupted = false;
     String why = "the cell refuses the write";
@@ -85,7 +85,7 @@ final class CellLeadership implements Leadership {
         interrupted |= Thread.interrupted();
         try {
           // A renewal that was under way may get there first.
-          CellSeat.Round round = seat.round(calls, limit(seat), deadline, CellProtocol::release);
+          CellDriver.Round round = seat.round(calls, limit(seat), deadline, CellProtocol::release);
           if (round.wrote() || !round.triedToWrite()) {
             return;
           }

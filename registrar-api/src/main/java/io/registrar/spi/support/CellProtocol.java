@@ -26,7 +26,7 @@ import java.util.UUID;
  * @param voidUpTo the stamp up to which its notes are void
  */
 record CellProtocol(
-    UUID self, Duration lease, CellSighting seen, long stamp, long voidUpTo, Optional<Held> held) {
+    UUID self, Duration lease, CellObservation seen, long stamp, long voidUpTo, Optional<Held> held) {
 
   /**
    * A term.
@@ -40,7 +40,7 @@ record CellProtocol(
   record Step(CellProtocol next, Optional<CellNote> write) {}
 
   static CellProtocol start(UUID self, Duration lease) {
-    return new CellProtocol(self, lease, CellSighting.NONE, 0, 0, Optional.empty());
+    return new CellProtocol(self, lease, CellObservation.NONE, 0, 0, Optional.empty());
   }
 
   /** After a read, or a write that is known to have succeeded, sent at {@code asked}. */
@@ -140,7 +140,7 @@ record CellProtocol(
     return new Step(this, Optional.empty());
   }
 
-  private CellProtocol with(CellSighting sighting) {
+  private CellProtocol with(CellObservation sighting) {
     return new CellProtocol(self, lease, sighting, stamp, voidUpTo, held);
   }
 

@@ -2,7 +2,7 @@ package io.registrar.watch.internal;
 
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import io.registrar.watch.Watch;
@@ -112,7 +112,7 @@ public final class WatchLoop<V> implements Watch {
       if (!failing) {
         LOG.error("a watch's listener has failed; it gets the changes again until it succeeds", e);
       }
-      calls.threw(Place.WATCH_LISTENER, e);
+      calls.threw(CallSite.WATCH_LISTENER, e);
       failing = true;
       latest.await(() -> closed, RETRY_PAUSE);
     }

@@ -14,7 +14,7 @@ class CallWatcherTest {
 
   @Test
   void aCallIsBlockedAfterFiveSecondsAndUntilItReturns() {
-    try (CallSlot call = calls.enter(Place.OPERATION, Duration.ZERO)) {
+    try (CallSlot call = calls.enter(CallSite.OPERATION, Duration.ZERO)) {
       look(50, 100);
       assertThat(calls.watcher.warnings()).isEmpty();
       look(1, 100);
@@ -25,7 +25,7 @@ class CallWatcherTest {
 
   @Test
   void aPauseOfTheProcessBlocksNothing() {
-    try (CallSlot call = calls.enter(Place.STORAGE, Duration.ofSeconds(1))) {
+    try (CallSlot call = calls.enter(CallSite.STORAGE, Duration.ofSeconds(1))) {
       look(3, 60_000);
       assertThat(calls.watcher.blocked()).isEmpty();
     }
@@ -35,7 +35,7 @@ class CallWatcherTest {
   void callsInARowDoNotAddUp() {
     try (CallSlot slot = calls.slot()) {
       for (int call = 0; call < 10; call++) {
-        slot.enter(Place.CALLBACK);
+        slot.enter(CallSite.CALLBACK);
         look(11, 100);
         assertThat(slot.lastedMillis()).isEqualTo(1_000);
       }
@@ -48,7 +48,7 @@ class CallWatcherTest {
     var limits = new CallVerdict.Limits(brief, Optional.of(brief));
     CallWatcher watcher = new CallWatcher(limits, () -> CallVerdict.Stage.TERM);
     try (CallSlot slot = new ForeignCalls(watcher).awaitedSlot()) {
-      slot.enter(Place.OPERATION);
+      slot.enter(CallSite.OPERATION);
       watcher.look(0);
       watcher.look(TimeUnit.SECONDS.toNanos(60)); // a pause, which counts as half a second
       assertThat(slot.overdue()).isNull();

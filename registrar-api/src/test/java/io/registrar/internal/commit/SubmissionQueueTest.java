@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Principal;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.outcome.Waiting;
+import io.registrar.internal.outcome.WaitPolicy;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -61,8 +61,8 @@ class SubmissionQueueTest {
     SubmissionQueue queue = new SubmissionQueue(10);
     PendingOperations pending = new PendingOperations(queue, 10);
     queue.offer(
-        new Submission.OfOperation<>(edit -> 0, Principal.MASTER, new Waiting(new ForeignCalls())));
-    queue.offer(new Submission.OfConfirmation(new Waiting(new ForeignCalls())));
+        new Submission.OfOperation<>(edit -> 0, Principal.MASTER, new WaitPolicy(new ForeignCalls())));
+    queue.offer(new Submission.OfConfirmation(new WaitPolicy(new ForeignCalls())));
     assertThat(pending.dequeueOperation(10)).isFalse();
     assertThat(pending.dequeueOperation(9)).isTrue();
     assertThat(pending.dequeueOperation(0)).isFalse();
@@ -70,6 +70,6 @@ class SubmissionQueueTest {
   }
 
   private boolean offer() {
-    return queue.offer(new Submission.OfConfirmation(new Waiting(new ForeignCalls())));
+    return queue.offer(new Submission.OfConfirmation(new WaitPolicy(new ForeignCalls())));
   }
 }

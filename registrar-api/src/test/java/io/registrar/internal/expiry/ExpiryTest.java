@@ -14,7 +14,7 @@ import io.registrar.RegistrarOptions;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
-import io.registrar.internal.time.ClockLags;
+import io.registrar.internal.time.StampLags;
 import io.registrar.internal.time.MeasuringClock;
 import io.registrar.internal.time.TermClock;
 import io.registrar.memory.InMemoryStorage;
@@ -326,7 +326,7 @@ class ExpiryTest {
   }
 
   private static TermClock measuring(SettableClock local) {
-    var lags = ClockLags.of(Records.EMPTY, System::nanoTime, CompletableFuture::completedFuture);
+    var lags = StampLags.of(Records.EMPTY, System::nanoTime, CompletableFuture::completedFuture);
     return new MeasuringClock(local, System::nanoTime, lags, Records.EMPTY, "term", List.of());
   }
 

@@ -6,7 +6,7 @@ import io.registrar.Refusal;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
-import io.registrar.internal.time.ClockLags;
+import io.registrar.internal.time.StampLags;
 import io.registrar.internal.time.MeasuringClock;
 import io.registrar.internal.time.TimeLedger;
 import io.registrar.record.RecordType;
@@ -43,7 +43,7 @@ final class TermUnderTest {
       kinds.add(type.kind());
       rules.add(ruleOf(type, onExpiryMillis));
     }
-    ClockLags lags = ClockLags.of(writer.records(), nanoTime, writer::submit);
+    StampLags lags = StampLags.of(writer.records(), nanoTime, writer::submit);
     clock = new MeasuringClock(wall, nanoTime, lags, writer.records(), "" + number, kinds);
     stalls = new Stalls(types, clock, nanoTime, writer::heldUpMillis);
     stalls.handedOut();

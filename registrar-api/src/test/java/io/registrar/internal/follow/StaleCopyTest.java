@@ -10,7 +10,7 @@ import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.follow.CatchUpReadsTest.Note;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.StoredRegistry;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.recovery.VerifyingReader;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
@@ -72,7 +72,7 @@ class StaleCopyTest {
   private final SharedMemory link = memory.link();
   private final StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, true));
   private final LocalCopy copy = new LocalCopy(standing);
-  private final Setup setup = copy.setup(OPTIONS, OPTIONS.observer(), new ForeignCalls());
+  private final RegistrarSetup setup = copy.setup(OPTIONS, OPTIONS.observer(), new ForeignCalls());
   private volatile long askedAt;
   private Registry stored;
 

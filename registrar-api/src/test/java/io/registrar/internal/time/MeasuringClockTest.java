@@ -37,7 +37,7 @@ class MeasuringClockTest {
 
   private MeasuringClock takeOver() {
     records = TimeLedger.handedOn(records, "" + terms, Optional.of("" + ++terms));
-    var lags = ClockLags.of(records, () -> nanos, CompletableFuture::completedFuture);
+    var lags = StampLags.of(records, () -> nanos, CompletableFuture::completedFuture);
     return new MeasuringClock(wall, () -> nanos, lags, records, "" + terms, List.of("expiring"));
   }
 

@@ -106,7 +106,7 @@ class CellLeaseTest {
           Uninterruptibly.sleep(BRIEF);
           leaveNote(NEVER);
         };
-    CellProtocol standby = bid(new CellSeat(cell, "memory", BRIEF)).read();
+    CellProtocol standby = bid(new CellDriver(cell, "memory", BRIEF)).read();
 
     long aLeaseAfterTheRequest = standby.seen().until() + NEVER.toNanos();
     CellProtocol later =
@@ -117,7 +117,7 @@ class CellLeaseTest {
 
   @Test
   void aBidThatIsOvertakenLoses() throws Exception {
-    CellSeat seat = new CellSeat(cell, "memory", NEVER);
+    CellDriver seat = new CellDriver(cell, "memory", NEVER);
     cell.afterRead = () -> leaveNote(NEVER);
 
     assertThat(bid(seat).triedToWrite()).isTrue();
@@ -126,7 +126,7 @@ class CellLeaseTest {
 
   @Test
   void aBidThatIsAnsweredAfterItsLeaseLoses() throws Exception {
-    CellSeat seat = new CellSeat(cell, "memory", BRIEF);
+    CellDriver seat = new CellDriver(cell, "memory", BRIEF);
     cell.afterWrite = () -> Uninterruptibly.sleep(BRIEF);
 
     assertThat(bid(seat).wrote()).isTrue();
@@ -135,7 +135,7 @@ class CellLeaseTest {
 
   @Test
   void aBidWinsOneTermForItsOwnCandidate() throws Exception {
-    CellSeat seat = new CellSeat(cell, "memory", NEVER);
+    CellDriver seat = new CellDriver(cell, "memory", NEVER);
     bid(seat);
 
     assertThat(seat.win(A)).as("another candidate").isEmpty();
@@ -161,7 +161,7 @@ class CellLeaseTest {
     }
   }
 
-  private CellSeat.Round bid(CellSeat seat) throws StorageException {
+  private CellDriver.Round bid(CellDriver seat) throws StorageException {
     return seat.round(calls, LONG, Deadline.after(LONG), (state, now) -> state.bid(B, now));
   }
 

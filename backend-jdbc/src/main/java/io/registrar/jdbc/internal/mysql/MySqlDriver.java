@@ -125,7 +125,7 @@ record MySqlDriver(Driver driver, String scheme, Map<String, String> understood)
     properties.setProperty("allowMultiQueries", "true");
     properties.setProperty("allowLocalInfile", "false");
     if (scheme.equals(MARIADB)) {
-      properties.setProperty("socketFactory", NotedSockets.class.getName());
+      properties.setProperty("socketFactory", LoginSocketFactory.class.getName());
     }
     CompletableFuture<Connection> login = new CompletableFuture<>();
     Daemons.start("registrar-jdbc-login-" + host, () -> connect(host, properties, login));
@@ -148,7 +148,7 @@ record MySqlDriver(Driver driver, String scheme, Map<String, String> understood)
       InetAddress server = InetAddress.getByName(host.shown().replaceFirst(":\\d+$", ""));
       String view = MySqlClock.clientsView(server);
       Connection connection =
-          AbortableConnection.of(driver.connect(host.url(), properties), NotedSockets.last());
+          AbortableConnection.of(driver.connect(host.url(), properties), LoginSocketFactory.last());
       try (Statement statement = connection.createStatement()) {
         statement.execute(view);
       } catch (SQLException e) {

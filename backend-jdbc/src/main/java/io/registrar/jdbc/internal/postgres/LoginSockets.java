@@ -37,10 +37,10 @@ public final class LoginSockets implements AutoCloseable {
   }
 
   /** Empty if the URL names another socket factory. */
-  Optional<Route> route() {
+  Optional<TcpEndpoints> route() {
     return Optional.ofNullable(last)
         .filter(Socket::isConnected)
-        .map(socket -> new Route(socket.getLocalAddress(), socket.getInetAddress()));
+        .map(socket -> new TcpEndpoints(socket.getLocalAddress(), socket.getInetAddress()));
   }
 
   @Override

@@ -6,7 +6,7 @@ import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.SqlRecords;
-import io.registrar.jdbc.internal.Successions;
+import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.IncompatibleException;
@@ -86,7 +86,7 @@ public final class PostgresDialect implements Dialect {
     PGProperty.ASSUME_MIN_SERVER_VERSION.set(properties, "12");
     PGProperty.APPLICATION_NAME.set(properties, "registrar " + registry);
     Connection connection;
-    Optional<Route> route;
+    Optional<TcpEndpoints> route;
     try (LoginSockets sockets = LoginSockets.of(properties)) {
       connection = DRIVER.connect(host.url(), properties);
       route = sockets.route();
@@ -175,8 +175,8 @@ public final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public Optional<Successions> successions(RegistryName registry) {
-    return Optional.of(new PostgresSuccessions(registry));
+  public Optional<ServerReplacements> successions(RegistryName registry) {
+    return Optional.of(new PostgresServerReplacements(registry));
   }
 
   @Override

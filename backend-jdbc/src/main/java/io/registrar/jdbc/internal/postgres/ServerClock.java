@@ -19,19 +19,19 @@ import org.postgresql.PGConnection;
  * connection look local on its own machine, so both ends are checked. Thread-safe.
  */
 final class ServerClock {
-  private final Map<PGConnection, Route> seenByClient =
+  private final Map<PGConnection, TcpEndpoints> seenByClient =
       Collections.synchronizedMap(new WeakHashMap<>());
 
   /** The addresses are numeric, and null on a Unix socket. */
   private record Reading(long millis, @Nullable String client, @Nullable String server) {
-    Optional<Route> route() throws IOException {
+    Optional<TcpEndpoints> route() throws IOException {
       return client == null || server == null
           ? Optional.empty()
-          : Optional.of(new Route(InetAddress.getByName(client), InetAddress.getByName(server)));
+          : Optional.of(new TcpEndpoints(InetAddress.getByName(client), InetAddress.getByName(server)));
     }
   }
 
-  void loggedIn(Connection connection, Route route) throws SQLException {
+  void loggedIn(Connection connection, TcpEndpoints route) throws SQLException {
     seenByClient.put(connection.unwrap(PGConnection.class), route);
   }
 
@@ -41,9 +41,9 @@ final class ServerClock {
             .select(PostgresSql.of(Sql.READ_CLOCK))
             .map((row, context) -> new Reading(row.getLong(1), row.getString(2), row.getString(3)))
             .one();
-    Route ours = seenByClient.get(handle.getConnection().unwrap(PGConnection.class));
+    TcpEndpoints ours = seenByClient.get(handle.getConnection().unwrap(PGConnection.class));
     try {
-      Route theirs = reading.route().orElse(null);
+      TcpEndpoints theirs = reading.route().orElse(null);
       // A pooler on another machine may lead back to this one.
       if (theirs != null && theirs.endsOnThisMachine()) {
         return Optional.empty();

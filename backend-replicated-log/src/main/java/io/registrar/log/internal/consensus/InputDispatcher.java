@@ -6,7 +6,7 @@ import io.registrar.log.internal.consensus.leader.MembershipProposal;
 import io.registrar.log.internal.consensus.leader.PendingProposal;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -38,7 +38,7 @@ final class InputDispatcher {
     } else if (input instanceof Input.Loaded it) {
       roles.catchUpSender.onLoaded(it);
     } else if (input instanceof Input.Damaged) {
-      context.requestReset(Delivery.ResetRequired.Cause.DAMAGED);
+      context.requestReset(ReplicaEvent.ResetRequired.Cause.DAMAGED);
     } else {
       dispatchRequest(input);
     }

@@ -7,7 +7,7 @@ import io.registrar.log.internal.consensus.model.DurableProgress;
 import io.registrar.log.internal.consensus.model.Observation;
 import io.registrar.log.internal.consensus.state.RecentMembers;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Member;
@@ -44,11 +44,11 @@ final class MessageValidator {
     try {
       envelope = EnvelopeCodec.decode(frame, context.config.version());
     } catch (MalformedException malformed) {
-      context.notice(Delivery.Notice.MALFORMED, from);
+      context.notice(ReplicaEvent.Notice.MALFORMED, from);
       return;
     }
     if (!envelope.from().id().equals(from) || from.equals(context.self.id())) {
-      context.notice(Delivery.Notice.IMPOSTOR, from);
+      context.notice(ReplicaEvent.Notice.IMPOSTOR, from);
     } else if (isForeign(envelope)) {
       roles.onForeign(envelope);
     } else {
@@ -106,7 +106,7 @@ final class MessageValidator {
   void checkOwnProgress(Observation observation) {
     if (observation.of().equals(context.self)
         && roles.progress().isBehind(observation.progress())) {
-      context.requestReset(Delivery.ResetRequired.Cause.ROLLED_BACK);
+      context.requestReset(ReplicaEvent.ResetRequired.Cause.ROLLED_BACK);
     }
   }
 }

@@ -9,8 +9,8 @@ import io.registrar.log.internal.consensus.model.Observation;
 import io.registrar.log.internal.consensus.state.AwaitingSync;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
-import io.registrar.log.internal.consensus.step.Disks;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
+import io.registrar.log.internal.consensus.step.VoterDisks;
 import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
@@ -43,9 +43,9 @@ import java.util.SortedMap;
  *   replica.step(new Input.Persisted(first.sequence()));   // releases the messages
  * </pre>
  *
- * <p>A delivery of {@link Delivery.ResetRequired} asks the runtime to set the store aside (nothing
+ * <p>A delivery of {@link ReplicaEvent.ResetRequired} asks the runtime to set the store aside (nothing
  * is deleted) and to restore from no records, as {@link Damage#lost}. After it, and after {@link
- * Delivery.Stopped}, every input is ignored.
+ * ReplicaEvent.Stopped}, every input is ignored.
  *
  * <p>Not thread-safe: one thread at a time. No input makes it throw, unless the caller violates the
  * order of {@link Input.Start} and {@link Input.Persisted}.
@@ -228,8 +228,8 @@ public final class Replica {
   }
 
   /** Which voters still have their disks, for reporting only. */
-  public Disks disks() {
-    return context.phase() == Phase.STOPPED ? Disks.UNKNOWN : roles.census.disks();
+  public VoterDisks disks() {
+    return context.phase() == Phase.STOPPED ? VoterDisks.UNKNOWN : roles.census.disks();
   }
 
   /** Whether a peer is fetching from here, and has more than one reply to go. */

@@ -5,7 +5,7 @@ import io.registrar.log.internal.consensus.model.Start;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RandomSource;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.paxos.Footing;
@@ -97,10 +97,10 @@ final class ReplicaStartup {
   /** The first step: writes the start record. */
   void start(ReplicaRoles roles) {
     if (restored.retired.isPresent()) {
-      context.deliveries.addAtOnce(new Delivery.Stopped(restored.retired.get()));
+      context.deliveries.addAtOnce(new ReplicaEvent.Stopped(restored.retired.get()));
       context.enter(Phase.STOPPED);
     } else if (!restored.hasAllEntries()) {
-      context.requestReset(Delivery.ResetRequired.Cause.DAMAGED);
+      context.requestReset(ReplicaEvent.ResetRequired.Cause.DAMAGED);
     } else {
       boolean lost = damage.kind() == Damage.Kind.LOST;
       if (lost) {

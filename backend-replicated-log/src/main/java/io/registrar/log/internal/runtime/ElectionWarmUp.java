@@ -4,7 +4,7 @@ import io.registrar.internal.Daemons;
 import io.registrar.log.internal.consensus.Replica;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
@@ -40,7 +40,7 @@ final class ElectionWarmUp {
 
   private final Map<MemberId, Replica> replicas = new TreeMap<>();
   private final Deque<Event> events = new ArrayDeque<>();
-  private final List<Delivery> delivered = new ArrayList<>();
+  private final List<ReplicaEvent> delivered = new ArrayList<>();
   private long requests;
 
   /** Starts the warm-up in the background, once per process. */
@@ -71,13 +71,13 @@ final class ElectionWarmUp {
   }
 
   private void lead(MemberId id) {
-    call(id, Input.Campaign::new, Delivery.Elected.class);
-    call(id, Input.Read::new, Delivery.Readable.class);
+    call(id, Input.Campaign::new, ReplicaEvent.Elected.class);
+    call(id, Input.Read::new, ReplicaEvent.Readable.class);
     long epoch =
-        call(id, request -> new Input.Acquire(request, Bytes.EMPTY, 0), Delivery.Acquired.class)
+        call(id, request -> new Input.Acquire(request, Bytes.EMPTY, 0), ReplicaEvent.Acquired.class)
             .epoch();
     Content.Append commit = new Content.Append(epoch, version(id), version(id) + 1, Bytes.EMPTY);
-    call(id, request -> new Input.Propose(request, commit), Delivery.Settled.class);
+    call(id, request -> new Input.Propose(request, commit), ReplicaEvent.Settled.class);
     events.add(new Event(id, new Input.Resign()));
   }
 
@@ -89,7 +89,7 @@ final class ElectionWarmUp {
     return Objects.requireNonNull(replicas.get(id));
   }
 
-  private <D extends Delivery> D call(
+  private <D extends ReplicaEvent> D call(
       MemberId id, Function<RequestId, Input> request, Class<D> response) {
     delivered.clear();
     events.add(new Event(id, request.apply(new RequestId(++requests))));

@@ -2,7 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.port.StateMachine;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Footing;
@@ -43,13 +43,13 @@ final class EntryApplier implements ReplicaListener {
   }
 
   @Override
-  public void chosen(Position position, Entry entry, Delivery.Effect effect) {
+  public void chosen(Position position, Entry entry, ReplicaEvent.Effect effect) {
     next = position.next();
     if (unreadable) {
       return;
     }
     Optional<StateMachine.Event> event =
-        effect == Delivery.Effect.TAKEN ? event(entry.content()) : Optional.empty();
+        effect == ReplicaEvent.Effect.TAKEN ? event(entry.content()) : Optional.empty();
     try {
       if (assembly == null) {
         event.ifPresent(stateMachine::apply);
@@ -78,10 +78,10 @@ final class EntryApplier implements ReplicaListener {
   }
 
   @Override
-  public void onDelivery(Delivery delivery) {
-    if (delivery instanceof Delivery.Elected it) {
+  public void onDelivery(ReplicaEvent delivery) {
+    if (delivery instanceof ReplicaEvent.Elected it) {
       stateMachine.elected(it.ballot().round());
-    } else if (delivery instanceof Delivery.LeaseEnded it) {
+    } else if (delivery instanceof ReplicaEvent.LeaseEnded it) {
       stateMachine.leaseEnded(it.request().number());
     }
   }

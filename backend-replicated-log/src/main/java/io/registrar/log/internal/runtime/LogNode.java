@@ -11,7 +11,7 @@ import io.registrar.log.internal.port.RequestRefusedException;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.storage.SegmentSizes;
 import io.registrar.log.internal.storage.SegmentedStore;
-import io.registrar.log.internal.transport.Affiliation;
+import io.registrar.log.internal.transport.ClusterIdentity;
 import io.registrar.log.internal.transport.NetworkOptions;
 import io.registrar.log.internal.transport.NoPeers;
 import io.registrar.log.internal.transport.PeerIdentity;
@@ -50,7 +50,7 @@ public final class LogNode implements Peers, AutoCloseable {
   private final RecordStore store;
   private final PeerNetwork network;
   private final PeriodicTasks periodicTasks;
-  private final SlowParts slowParts;
+  private final SlownessMonitor slowParts;
   private final Optional<ConnectionMonitor> connections;
   private final Pace pace;
   private final boolean noneKnownAtStart;
@@ -60,7 +60,7 @@ public final class LogNode implements Peers, AutoCloseable {
       RecordStore store,
       PeerNetwork network,
       PeriodicTasks periodicTasks,
-      SlowParts slowParts,
+      SlownessMonitor slowParts,
       Optional<ConnectionMonitor> connections,
       Pace pace,
       boolean noneKnownAtStart) {
@@ -116,7 +116,7 @@ public final class LogNode implements Peers, AutoCloseable {
     PeerNetwork network =
         network(
             options,
-            new Affiliation(registry, memory.ensemble()),
+            new ClusterIdentity(registry, memory.ensemble()),
             clients,
             spelling,
             () ->
@@ -139,8 +139,8 @@ public final class LogNode implements Peers, AutoCloseable {
       started = true;
       listening(network).ifPresent(initialAddresses::listensAt);
       PeriodicTasks periodicTasks = new PeriodicTasks(loop);
-      SlowParts slowParts =
-          new SlowParts(
+      SlownessMonitor slowParts =
+          new SlownessMonitor(
               options.self(),
               options.pace(),
               loop.metrics().disk(),
@@ -176,7 +176,7 @@ public final class LogNode implements Peers, AutoCloseable {
 
   private static PeerNetwork network(
       LogOptions options,
-      Affiliation affiliation,
+      ClusterIdentity affiliation,
       ClientHandler clients,
       UnaryOperator<String> spelling,
       Supplier<PeerIdentity> identity) {

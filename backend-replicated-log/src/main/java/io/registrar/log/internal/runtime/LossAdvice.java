@@ -3,7 +3,7 @@ package io.registrar.log.internal.runtime;
 import static java.util.stream.Collectors.joining;
 
 import io.registrar.internal.LostDiskWords;
-import io.registrar.log.internal.consensus.step.Disks.Loss;
+import io.registrar.log.internal.consensus.step.VoterDisks.Loss;
 import io.registrar.log.paxos.MemberId;
 import java.util.List;
 import java.util.function.UnaryOperator;

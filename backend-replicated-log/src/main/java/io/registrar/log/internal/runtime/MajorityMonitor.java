@@ -2,7 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import static java.util.stream.Collectors.joining;
 
-import io.registrar.log.internal.consensus.step.Disks;
+import io.registrar.log.internal.consensus.step.VoterDisks;
 import io.registrar.log.internal.transport.PeerState;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaStatus;
@@ -34,7 +34,7 @@ final class MajorityMonitor {
   private final UnaryOperator<String> spelling;
   private long warnAt;
   private boolean warned;
-  private Optional<Disks.Loss> lastLoss = Optional.empty();
+  private Optional<VoterDisks.Loss> lastLoss = Optional.empty();
 
   MajorityMonitor(
       MemberId self,
@@ -50,7 +50,7 @@ final class MajorityMonitor {
   /**
    * @param cause a known cause with its remedy, which takes the place of the guesses
    */
-  void check(Search search, Disks disks, Optional<String> cause, long now) {
+  void check(Search search, VoterDisks disks, Optional<String> cause, long now) {
     boolean due = now - warnAt >= 0;
     long usable = search.answering().stream().filter(id -> !disks.renewed().contains(id)).count();
     if (disks.loss().isPresent()) {
@@ -77,7 +77,7 @@ final class MajorityMonitor {
     LOG.warn(warning);
   }
 
-  private String describe(Search search, Disks disks) {
+  private String describe(Search search, VoterDisks disks) {
     return "member "
         + self.value()
         + " reaches too few members of the log, so that no master can lead: "

@@ -1,9 +1,9 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.internal.ThrottledLog;
-import io.registrar.log.internal.consensus.step.Delivery;
-import io.registrar.log.internal.consensus.step.Delivery.Notice;
-import io.registrar.log.internal.consensus.step.Delivery.Noticed;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
+import io.registrar.log.internal.consensus.step.ReplicaEvent.Notice;
+import io.registrar.log.internal.consensus.step.ReplicaEvent.Noticed;
 import io.registrar.log.internal.port.Peers;
 import io.registrar.log.paxos.MemberId;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class NoticeLog {
   }
 
   /** Says why a running replica gives up its store. */
-  static void setAside(Delivery.ResetRequired.Cause cause, MemberId self) {
+  static void setAside(ReplicaEvent.ResetRequired.Cause cause, MemberId self) {
     String why =
         switch (cause) {
           case DAMAGED -> "It is damaged: check the disk";

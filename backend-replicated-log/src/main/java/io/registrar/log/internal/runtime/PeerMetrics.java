@@ -3,7 +3,7 @@ package io.registrar.log.internal.runtime;
 import io.registrar.log.internal.consensus.Replica;
 import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.model.Observation;
-import io.registrar.log.internal.consensus.step.Disks;
+import io.registrar.log.internal.consensus.step.VoterDisks;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
@@ -33,7 +33,7 @@ public record PeerMetrics(
     SortedSet<MemberId> behind,
     boolean feedsALaggard,
     List<MemberId> holdingBack,
-    Disks disks) {
+    VoterDisks disks) {
   /** The view of a replica that has observed no peers. */
   static final PeerMetrics NONE =
       new PeerMetrics(
@@ -42,7 +42,7 @@ public record PeerMetrics(
           Collections.emptySortedSet(),
           false,
           List.of(),
-          Disks.UNKNOWN);
+          VoterDisks.UNKNOWN);
 
   static PeerMetrics of(Replica replica) {
     Ballot promised = Ballot.NONE;

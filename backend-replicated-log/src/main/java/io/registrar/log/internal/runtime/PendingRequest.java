@@ -1,6 +1,6 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.replica.ReplicaEndedException;
@@ -23,7 +23,7 @@ public final class PendingRequest {
   private final RequestId request;
   private final Consumer<PendingRequest> canceller;
   private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
-  private final CompletableFuture<Delivery> end = new CompletableFuture<>();
+  private final CompletableFuture<ReplicaEvent> end = new CompletableFuture<>();
 
   PendingRequest(RequestId request, Consumer<PendingRequest> canceller) {
     this.canceller = canceller;
@@ -49,10 +49,10 @@ public final class PendingRequest {
   }
 
   void settle(RequestResult result) {
-    end.complete(new Delivery.Settled(request, result));
+    end.complete(new ReplicaEvent.Settled(request, result));
   }
 
-  void complete(Delivery delivery) {
+  void complete(ReplicaEvent delivery) {
     end.complete(delivery);
   }
 
@@ -67,7 +67,7 @@ public final class PendingRequest {
     return end.isDone();
   }
 
-  Delivery await(long nanos) throws InterruptedException, TimeoutException, ReplicaEndedException {
+  ReplicaEvent await(long nanos) throws InterruptedException, TimeoutException, ReplicaEndedException {
     try {
       return end.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
@@ -85,7 +85,7 @@ public final class PendingRequest {
    *
    * @throws ReplicaEndedException if the replica has ended; the outcome is unknown
    */
-  public Delivery awaitOrCancel(long nanos) throws ReplicaEndedException {
+  public ReplicaEvent awaitOrCancel(long nanos) throws ReplicaEndedException {
     try {
       return await(nanos);
     } catch (TimeoutException e) {
@@ -104,16 +104,16 @@ public final class PendingRequest {
     canceller.accept(this);
   }
 
-  Delivery cancelAndAwait() throws ReplicaEndedException {
+  ReplicaEvent cancelAndAwait() throws ReplicaEndedException {
     cancel();
     // The replica's thread may be stuck in disk I/O, so wait only briefly.
     try {
       return await(TimeUnit.MILLISECONDS.toNanos(200));
     } catch (TimeoutException e) {
-      return new Delivery.Settled(request, new RequestResult.Unknown());
+      return new ReplicaEvent.Settled(request, new RequestResult.Unknown());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Delivery.Settled(request, new RequestResult.Unknown());
+      return new ReplicaEvent.Settled(request, new RequestResult.Unknown());
     }
   }
 }

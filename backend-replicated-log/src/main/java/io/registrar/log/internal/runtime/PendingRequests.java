@@ -1,6 +1,6 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.replica.ReplicaEndedException;
 import java.util.Map;
@@ -45,17 +45,17 @@ final class PendingRequests {
   }
 
   /** Completes the request that this delivery answers, if any. */
-  void complete(Delivery delivery) {
+  void complete(ReplicaEvent delivery) {
     Optional<PendingRequest> answered = Optional.empty();
-    if (delivery instanceof Delivery.Settled it) {
+    if (delivery instanceof ReplicaEvent.Settled it) {
       answered = take(it.request());
-    } else if (delivery instanceof Delivery.Acquired it) {
+    } else if (delivery instanceof ReplicaEvent.Acquired it) {
       answered = take(it.request());
-    } else if (delivery instanceof Delivery.Confirmed it) {
+    } else if (delivery instanceof ReplicaEvent.Confirmed it) {
       answered = take(it.request());
-    } else if (delivery instanceof Delivery.Readable it) {
+    } else if (delivery instanceof ReplicaEvent.Readable it) {
       answered = take(it.request());
-    } else if (delivery instanceof Delivery.Elected it) {
+    } else if (delivery instanceof ReplicaEvent.Elected it) {
       answered = take(it.request());
     }
     answered.ifPresent(pending -> pending.complete(delivery));

@@ -5,7 +5,7 @@ import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
@@ -50,7 +50,7 @@ final class ReplicaDriver {
   private final NoticeLog notices = new NoticeLog();
 
   /** The deliveries that are not carried out yet; see {@link #canDeferDelivery}. */
-  private final Deque<Delivery> waiting = new ArrayDeque<>();
+  private final Deque<ReplicaEvent> waiting = new ArrayDeque<>();
 
   private final LeaseClock lease = new LeaseClock();
   private TickClock ticks;
@@ -135,7 +135,7 @@ final class ReplicaDriver {
    * it to the replica.
    */
   void ignoreOtherLog(MemberId from) {
-    notices.log(new Delivery.Noticed(Delivery.Notice.FOREIGN, from));
+    notices.log(new ReplicaEvent.Noticed(ReplicaEvent.Notice.FOREIGN, from));
   }
 
   /** See {@link StoreWriter#takeJob}. */
@@ -285,7 +285,7 @@ final class ReplicaDriver {
   }
 
   private static boolean hasChosen(Output output) {
-    return output.deliver().stream().anyMatch(Delivery.Chosen.class::isInstance);
+    return output.deliver().stream().anyMatch(ReplicaEvent.Chosen.class::isInstance);
   }
 
   private void load(Output.Load load) throws IOException {
@@ -319,31 +319,31 @@ final class ReplicaDriver {
     return writer.isUnsynced()
         && !replica.coordinates()
         && !(writer.isRunning() && hasChosen(output))
-        && output.deliver().stream().allMatch(Delivery.Chosen.class::isInstance);
+        && output.deliver().stream().allMatch(ReplicaEvent.Chosen.class::isInstance);
   }
 
   private void deliverWaiting() throws IOException {
-    for (Delivery next = waiting.poll(); next != null; next = waiting.poll()) {
+    for (ReplicaEvent next = waiting.poll(); next != null; next = waiting.poll()) {
       deliver(next);
     }
   }
 
-  private void deliver(Delivery delivery) throws IOException {
-    if (delivery instanceof Delivery.Chosen it) {
+  private void deliver(ReplicaEvent delivery) throws IOException {
+    if (delivery instanceof ReplicaEvent.Chosen it) {
       listener.chosen(it.position(), it.entry(), it.effect());
-    } else if (delivery instanceof Delivery.Replay it) {
+    } else if (delivery instanceof ReplicaEvent.Replay it) {
       replay(it);
-    } else if (delivery instanceof Delivery.Truncated it) {
+    } else if (delivery instanceof ReplicaEvent.Truncated it) {
       writer.truncate(it.footing());
-    } else if (delivery instanceof Delivery.ResetRequired it) {
+    } else if (delivery instanceof ReplicaEvent.ResetRequired it) {
       discardAndRecover(it);
     } else {
-      if (delivery instanceof Delivery.Stopped it) {
+      if (delivery instanceof ReplicaEvent.Stopped it) {
         stopped = Optional.of(it.reason());
         latest = status();
-      } else if (delivery instanceof Delivery.Noticed it) {
+      } else if (delivery instanceof ReplicaEvent.Noticed it) {
         notices.log(it);
-      } else if (delivery instanceof Delivery.Elected) {
+      } else if (delivery instanceof ReplicaEvent.Elected) {
         metrics.elected();
       }
       listener.onDelivery(delivery);
@@ -351,7 +351,7 @@ final class ReplicaDriver {
     }
   }
 
-  private void replay(Delivery.Replay replay) throws IOException {
+  private void replay(ReplicaEvent.Replay replay) throws IOException {
     LogBase base = replay.footing().base();
     EntryRules rules = new EntryRules(base);
     listener.reset(replay.footing());
@@ -371,7 +371,7 @@ final class ReplicaDriver {
     }
   }
 
-  private void discardAndRecover(Delivery.ResetRequired restart) throws IOException {
+  private void discardAndRecover(ReplicaEvent.ResetRequired restart) throws IOException {
     NoticeLog.setAside(restart.cause(), setup.config().self());
     metrics.recovered();
     Optional<EnsembleId> ensemble = restart.ensemble().or(() -> setup.memory().ensemble());

@@ -1,7 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.MemberId;
@@ -19,13 +19,13 @@ public interface ReplicaListener {
   void reset(Footing footing);
 
   /** Delivers the next entry, and whether it took effect. */
-  void chosen(Position position, Entry entry, Delivery.Effect effect);
+  void chosen(Position position, Entry entry, ReplicaEvent.Effect effect);
 
   /**
    * Delivers everything except entries: request results (before the caller wakes), the end of a
    * lease, notices, and the replica's stop.
    */
-  void onDelivery(Delivery delivery);
+  void onDelivery(ReplicaEvent delivery);
 
   /** Delivers a note from a member of this log ({@link ReplicaLoop#note}). It is not validated. */
   void onNote(MemberId from, Bytes note);

@@ -2,7 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -101,7 +101,7 @@ public final class ReplicaLoop implements AutoCloseable {
    *
    * @throws ReplicaEndedException if the replica has ended; the outcome is unknown
    */
-  public Delivery propose(Content.Append entry, long nanos) throws ReplicaEndedException {
+  public ReplicaEvent propose(Content.Append entry, long nanos) throws ReplicaEndedException {
     long began = System.nanoTime();
     PendingRequest pending = ask(request -> new Input.Propose(request, entry));
     if (nanos > Patience.MOST_NANOS) {
@@ -111,7 +111,7 @@ public final class ReplicaLoop implements AutoCloseable {
     try {
       while (true) {
         try {
-          Delivery end = pending.await(nanos - (System.nanoTime() - began));
+          ReplicaEvent end = pending.await(nanos - (System.nanoTime() - began));
           spinner.took(System.nanoTime() - began);
           return end;
         } catch (InterruptedException e) {
@@ -142,7 +142,7 @@ public final class ReplicaLoop implements AutoCloseable {
 
   /**
    * Campaigns for the lease; only one campaign may run at a time. The lease is renewed until {@link
-   * #resign}, or until the listener receives {@link Delivery.LeaseEnded}.
+   * #resign}, or until the listener receives {@link ReplicaEvent.LeaseEnded}.
    *
    * @return the request id that identifies the lease; empty on timeout, or if this replica is not
    *     eligible now
@@ -154,7 +154,7 @@ public final class ReplicaLoop implements AutoCloseable {
     PendingRequest pending = ask(Input.Campaign::new);
     boolean elected = false;
     try {
-      elected = pending.await(nanos) instanceof Delivery.Elected;
+      elected = pending.await(nanos) instanceof ReplicaEvent.Elected;
     } catch (TimeoutException e) {
       LOG.debug("the campaign timed out");
     } finally {

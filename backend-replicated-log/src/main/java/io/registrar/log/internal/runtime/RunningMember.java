@@ -1,7 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -207,13 +207,13 @@ public final class RunningMember implements LogMember {
     };
   }
 
-  private static CallResult result(Delivery delivery) {
-    if (delivery instanceof Delivery.Settled settled) {
+  private static CallResult result(ReplicaEvent delivery) {
+    if (delivery instanceof ReplicaEvent.Settled settled) {
       return new CallResult(code(settled.result()), 0);
     }
     return new CallResult(
         CallResult.Code.DONE,
-        delivery instanceof Delivery.Acquired acquired ? acquired.epoch() : 0);
+        delivery instanceof ReplicaEvent.Acquired acquired ? acquired.epoch() : 0);
   }
 
   private static CallResult.Code code(RequestResult result) {

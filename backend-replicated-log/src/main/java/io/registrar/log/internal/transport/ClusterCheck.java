@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * </ol>
  */
 final class ClusterCheck {
-  private final Affiliation affiliation;
+  private final ClusterIdentity affiliation;
   private final Supplier<PeerIdentity> self;
   private final AddressBook book;
   private final AddressComparison comparison;
@@ -38,7 +38,7 @@ final class ClusterCheck {
   private final Map<MemberId, Member> answered = new ConcurrentHashMap<>();
 
   ClusterCheck(
-      Affiliation affiliation,
+      ClusterIdentity affiliation,
       Supplier<PeerIdentity> self,
       AddressBook book,
       AddressComparison comparison,

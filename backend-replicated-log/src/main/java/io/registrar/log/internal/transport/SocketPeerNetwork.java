@@ -61,17 +61,17 @@ public final class SocketPeerNetwork implements PeerNetwork {
    * @param self called for each new connection, on any thread; must not block
    */
   public SocketPeerNetwork(
-      NetworkOptions options, Affiliation affiliation, Supplier<PeerIdentity> self) {
+      NetworkOptions options, ClusterIdentity affiliation, Supplier<PeerIdentity> self) {
     this(options, affiliation, self, InetAddress::getAllByName);
   }
 
   SocketPeerNetwork(NetworkOptions options, Supplier<PeerIdentity> self) {
-    this(options, Affiliation.NONE, self);
+    this(options, ClusterIdentity.NONE, self);
   }
 
   SocketPeerNetwork(
       NetworkOptions options,
-      Affiliation affiliation,
+      ClusterIdentity affiliation,
       Supplier<PeerIdentity> self,
       AddressComparison.Resolver resolver) {
     this.options = options;

@@ -8,9 +8,9 @@ import io.registrar.log.internal.consensus.message.ProtocolVersion;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Start;
-import io.registrar.log.internal.consensus.step.Bounds;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.RandomSource;
@@ -48,8 +48,8 @@ class ReplicaTest {
   }
 
   /** Steps, and syncs at once until nothing is left to sync. */
-  private static List<Delivery> settle(Replica replica, Input input, List<DurableRecord> disk) {
-    List<Delivery> delivered = new ArrayList<>();
+  private static List<ReplicaEvent> settle(Replica replica, Input input, List<DurableRecord> disk) {
+    List<ReplicaEvent> delivered = new ArrayList<>();
     Output output = replica.step(input);
     delivered.addAll(output.deliver());
     while (!output.persist().isEmpty()) {
@@ -113,7 +113,7 @@ class ReplicaTest {
     settle(replica, new Input.Start(), new ArrayList<>());
     Output noise = replica.step(new Input.Received(TWO, Bytes.of((byte) 1, (byte) 2)));
     assertThat(noise.deliver())
-        .containsExactly(new Delivery.Noticed(Delivery.Notice.MALFORMED, TWO));
+        .containsExactly(new ReplicaEvent.Noticed(ReplicaEvent.Notice.MALFORMED, TWO));
     assertThat(noise.persist()).isEmpty();
     Replica three =
         Replica.restore(
@@ -124,7 +124,7 @@ class ReplicaTest {
     Output start = three.step(new Input.Start());
     Bytes frame = three.step(new Input.Persisted(start.sequence())).send().get(0).frame();
     assertThat(replica.step(new Input.Received(TWO, frame)).deliver())
-        .containsExactly(new Delivery.Noticed(Delivery.Notice.IMPOSTOR, TWO));
+        .containsExactly(new ReplicaEvent.Noticed(ReplicaEvent.Notice.IMPOSTOR, TWO));
   }
 
   @Test
@@ -133,24 +133,24 @@ class ReplicaTest {
     List<DurableRecord> disk = new ArrayList<>();
     settle(replica, new Input.Start(), disk);
     settle(replica, new Input.Tick(), disk);
-    List<Delivery> acquired =
+    List<ReplicaEvent> acquired =
         settle(replica, new Input.Acquire(new RequestId(1), Bytes.EMPTY, 40), disk);
-    assertThat(acquired).contains(new Delivery.Acquired(new RequestId(1), 41, new Position(1)));
+    assertThat(acquired).contains(new ReplicaEvent.Acquired(new RequestId(1), 41, new Position(1)));
     Content.Append batch = new Content.Append(41, 0, 1, Bytes.of((byte) 7));
     assertThat(settle(replica, new Input.Propose(new RequestId(2), batch), disk))
-        .contains(new Delivery.Settled(new RequestId(2), new RequestResult.Taken(new Position(2))));
+        .contains(new ReplicaEvent.Settled(new RequestId(2), new RequestResult.Taken(new Position(2))));
 
     ReplicaConfig config = ReplicaConfig.of(ONE, new TreeSet<>(List.of(ONE)));
     Replica again = Replica.restore(config, disk, Damage.none(), entropy());
     assertThat(again.phase()).isEqualTo(Phase.VOTING);
     settle(again, new Input.Start(), disk);
-    List<Delivery> after = settle(again, new Input.Read(new RequestId(3)), disk);
+    List<ReplicaEvent> after = settle(again, new Input.Read(new RequestId(3)), disk);
     for (int tick = 0; tick < 100; tick++) {
       after.addAll(settle(again, new Input.Tick(), disk));
     }
     assertThat(after)
         .as("the last entry may not be known to be chosen; it is, before the read ends")
-        .contains(new Delivery.Readable(new RequestId(3), new Position(2)));
+        .contains(new ReplicaEvent.Readable(new RequestId(3), new Position(2)));
   }
 
   @Test
@@ -160,7 +160,7 @@ class ReplicaTest {
             ONE,
             new TreeSet<>(List.of(ONE, TWO)),
             Timing.DEFAULT,
-            new Bounds(256, 2, 256, 1, 256),
+            new ReplicaLimits(256, 2, 256, 1, 256),
             ProtocolVersion.NEWEST);
     List<DurableRecord> disk = new ArrayList<>();
     Replica replica = Replica.restore(config, List.of(), Damage.none(), entropy());
@@ -172,8 +172,8 @@ class ReplicaTest {
         .contains(refused(2, RequestResult.Reason.NOT_A_VOTER));
   }
 
-  private static Delivery refused(long request, RequestResult.Reason reason) {
-    return new Delivery.Settled(new RequestId(request), new RequestResult.Refused(reason));
+  private static ReplicaEvent refused(long request, RequestResult.Reason reason) {
+    return new ReplicaEvent.Settled(new RequestId(request), new RequestResult.Refused(reason));
   }
 
   @Test
@@ -182,7 +182,7 @@ class ReplicaTest {
     List<DurableRecord> disk = new ArrayList<>();
     settle(replica, new Input.Start(), disk);
     assertThat(settle(replica, new Input.Damaged(), disk))
-        .hasAtLeastOneElementOfType(Delivery.ResetRequired.class);
+        .hasAtLeastOneElementOfType(ReplicaEvent.ResetRequired.class);
     assertThat(replica.phase()).isEqualTo(Phase.STOPPED);
     assertThatCode(() -> replica.step(new Input.Tick())).doesNotThrowAnyException();
     assertThat(settle(replica, new Input.Read(new RequestId(1)), disk))

@@ -5,7 +5,7 @@ import static io.registrar.log.internal.runtime.SyncRules.require;
 import io.registrar.log.internal.consensus.message.EnvelopeCodec;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.consensus.wire.MalformedException;
@@ -145,14 +145,14 @@ final class DrivenReplica extends NoOpListener implements EnsembleMemory {
   }
 
   @Override
-  public void chosen(Position position, Entry entry, Delivery.Effect effect) {
+  public void chosen(Position position, Entry entry, ReplicaEvent.Effect effect) {
     require(position.equals(applied.next()), "applied out of order", position);
     rules.reads(position, List.of(entry));
     applied = position;
   }
 
   @Override
-  public void onDelivery(Delivery delivery) {
+  public void onDelivery(ReplicaEvent delivery) {
     rules.answers(delivery);
   }
 

@@ -3,7 +3,7 @@ package io.registrar.log.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.consensus.model.DurableRecord;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.storage.RecordStore;
@@ -93,10 +93,10 @@ class FailedSyncTest {
     ReplicaStatus status = loop.await(ReplicaStatus::hasEnded, CALL);
     assertThat(status.failure()).isInstanceOf(IOException.class).hasMessage("the disk fails");
     assertThat(status.votes()).isFalse();
-    Delivery late = loop.ask(Input.Read::new).awaitOrCancel(CALL);
+    ReplicaEvent late = loop.ask(Input.Read::new).awaitOrCancel(CALL);
     assertThat(late)
         .isInstanceOfSatisfying(
-            Delivery.Settled.class,
+            ReplicaEvent.Settled.class,
             settled ->
                 assertThat(settled.result())
                     .as("certainly without effect: the replica never knew of it")

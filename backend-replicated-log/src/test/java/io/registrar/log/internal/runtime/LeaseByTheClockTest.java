@@ -4,7 +4,7 @@ import static io.registrar.log.internal.runtime.TestReplicas.CALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.consensus.model.DurableRecord;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Bytes;
@@ -118,8 +118,8 @@ class LeaseByTheClockTest implements WatchedStore.Watch {
 
   private final class Holder extends NoOpListener {
     @Override
-    public void onDelivery(Delivery delivery) {
-      if (delivery instanceof Delivery.LeaseEnded) {
+    public void onDelivery(ReplicaEvent delivery) {
+      if (delivery instanceof ReplicaEvent.LeaseEnded) {
         told.countDown();
       }
     }

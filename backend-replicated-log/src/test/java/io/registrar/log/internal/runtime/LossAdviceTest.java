@@ -2,8 +2,8 @@ package io.registrar.log.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.internal.consensus.step.Disks.Finding;
-import io.registrar.log.internal.consensus.step.Disks.Loss;
+import io.registrar.log.internal.consensus.step.VoterDisks.Finding;
+import io.registrar.log.internal.consensus.step.VoterDisks.Loss;
 import io.registrar.log.paxos.MemberId;
 import java.util.List;
 import java.util.function.UnaryOperator;

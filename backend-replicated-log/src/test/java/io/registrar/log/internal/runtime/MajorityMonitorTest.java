@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.registrar.log.LogCapture;
-import io.registrar.log.internal.consensus.step.Disks;
+import io.registrar.log.internal.consensus.step.VoterDisks;
 import io.registrar.log.internal.transport.NetworkOptions;
 import io.registrar.log.paxos.MemberId;
 import java.util.List;
@@ -41,9 +41,9 @@ class MajorityMonitorTest {
 
   @Test
   void withoutAKnownCauseItListsTheUsualOnes() {
-    monitor.check(ALONE, Disks.UNKNOWN, Optional.empty(), SECONDS.toNanos(9));
+    monitor.check(ALONE, VoterDisks.UNKNOWN, Optional.empty(), SECONDS.toNanos(9));
     assertThat(logged()).isEmpty();
-    monitor.check(ALONE, Disks.UNKNOWN, Optional.empty(), SECONDS.toNanos(10));
+    monitor.check(ALONE, VoterDisks.UNKNOWN, Optional.empty(), SECONDS.toNanos(10));
     assertThat(logged())
         .singleElement()
         .asString()
@@ -56,16 +56,16 @@ class MajorityMonitorTest {
     var both = new MajorityMonitor.Search(ALONE.all(), 2, ALONE.all());
     List<MemberId> all = List.copyOf(ALONE.all());
     List<MemberId> other = List.copyOf(ALONE.missing());
-    var loss = new Disks.Loss(Disks.Finding.MAJORITY_LOST, all, other, List.of());
+    var loss = new VoterDisks.Loss(VoterDisks.Finding.MAJORITY_LOST, all, other, List.of());
     String relief = "enough members of the log are reachable again: 2, 71";
-    monitor.check(ALONE, Disks.UNKNOWN, Optional.empty(), SECONDS.toNanos(10));
+    monitor.check(ALONE, VoterDisks.UNKNOWN, Optional.empty(), SECONDS.toNanos(10));
 
-    for (Disks disks :
+    for (VoterDisks disks :
         List.of(
-            new Disks(List.of(SELF), List.of(), Optional.empty()),
-            new Disks(List.of(SELF), other, Optional.empty()),
-            new Disks(List.of(SELF), other, Optional.of(loss)),
-            new Disks(List.of(SELF), other, Optional.of(loss)))) {
+            new VoterDisks(List.of(SELF), List.of(), Optional.empty()),
+            new VoterDisks(List.of(SELF), other, Optional.empty()),
+            new VoterDisks(List.of(SELF), other, Optional.of(loss)),
+            new VoterDisks(List.of(SELF), other, Optional.of(loss)))) {
       monitor.check(both, disks, Optional.empty(), SECONDS.toNanos(11));
     }
     assertThat(log.lines).doesNotContain(relief);
@@ -76,13 +76,13 @@ class MajorityMonitorTest {
         .contains("waiting does not help", "member 2 cannot vote", "old disk", "A lost majority");
 
     monitor.check(
-        both, new Disks(all, List.of(), Optional.empty()), Optional.empty(), SECONDS.toNanos(12));
+        both, new VoterDisks(all, List.of(), Optional.empty()), Optional.empty(), SECONDS.toNanos(12));
     assertThat(log.lines).contains(relief);
   }
 
   @Test
   void aKnownCauseReplacesTheAdviceToMove() {
-    monitor.check(ALONE, Disks.UNKNOWN, Optional.of("it listens on loopback"), SECONDS.toNanos(10));
+    monitor.check(ALONE, VoterDisks.UNKNOWN, Optional.of("it listens on loopback"), SECONDS.toNanos(10));
     assertThat(logged())
         .singleElement()
         .asString()

@@ -1,7 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.MemberId;
@@ -15,12 +15,12 @@ class NoOpListener implements ReplicaListener {
   }
 
   @Override
-  public void chosen(Position position, Entry entry, Delivery.Effect effect) {
+  public void chosen(Position position, Entry entry, ReplicaEvent.Effect effect) {
     // As above.
   }
 
   @Override
-  public void onDelivery(Delivery delivery) {
+  public void onDelivery(ReplicaEvent delivery) {
     // As above.
   }
 

@@ -3,7 +3,7 @@ package io.registrar.log.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Position;
 import io.registrar.log.replica.ReplicaEndedException;
@@ -43,7 +43,7 @@ class PendingRequestTest {
 
     assertThat(seen.withdraw()).isFalse();
     assertThat(seen.isDone()).isFalse();
-    requests.complete(new Delivery.Settled(seen.request(), TAKEN));
+    requests.complete(new ReplicaEvent.Settled(seen.request(), TAKEN));
     requests.end(why);
     assertThat(resultOf(seen.await(0))).isEqualTo(TAKEN);
     assertThat(resultOf(other.await(0))).isEqualTo(WITHDRAWN);
@@ -56,14 +56,14 @@ class PendingRequestTest {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
-    Delivery end = waiting.awaitOrCancel(interrupted ? Long.MAX_VALUE : 0);
+    ReplicaEvent end = waiting.awaitOrCancel(interrupted ? Long.MAX_VALUE : 0);
 
     assertThat(Thread.interrupted()).isEqualTo(interrupted);
     assertThat(resultOf(end)).isEqualTo(WITHDRAWN);
     assertThat(waiting.claim()).isFalse();
   }
 
-  private static RequestResult resultOf(Delivery end) {
-    return ((Delivery.Settled) end).result();
+  private static RequestResult resultOf(ReplicaEvent end) {
+    return ((ReplicaEvent.Settled) end).result();
   }
 }

@@ -3,7 +3,7 @@ package io.registrar.log.internal.runtime;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Bytes;
@@ -64,11 +64,11 @@ class RecoveryAfterGrowthTest {
   private static void add(ReplicaLoop loop, MemberId member) throws Exception {
     Input.Change change = new Input.Change.Add(member);
     long began = System.nanoTime();
-    Delivery end;
+    ReplicaEvent end;
     do {
       assertThat(System.nanoTime() - began).as("time until a learner is let vote").isLessThan(CALL);
       end = loop.ask(request -> new Input.Reconfigure(request, change)).awaitOrCancel(CALL);
-    } while (!(((Delivery.Settled) end).result() instanceof RequestResult.Taken));
+    } while (!(((ReplicaEvent.Settled) end).result() instanceof RequestResult.Taken));
   }
 
   /** Changes a byte of the entry, wherever it lies. */

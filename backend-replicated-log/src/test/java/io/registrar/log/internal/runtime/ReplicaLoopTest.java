@@ -3,7 +3,7 @@ package io.registrar.log.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.storage.RecordStore;
@@ -90,8 +90,8 @@ class ReplicaLoopTest {
                 asked.join().cancel();
                 return new Input.Acquire(request, Bytes.EMPTY, 0);
               }));
-      Delivery end = asked.get().await(TestReplicas.CALL);
-      assertThat(((Delivery.Settled) end).result())
+      ReplicaEvent end = asked.get().await(TestReplicas.CALL);
+      assertThat(((ReplicaEvent.Settled) end).result())
           .isEqualTo(new RequestResult.Refused(RequestResult.Reason.WITHDRAWN));
       assertThat(TestReplicas.acquire(loop)).isOne();
     }
@@ -112,19 +112,19 @@ class ReplicaLoopTest {
   void aRequestWhoseWithdrawalIsInterruptedIsUnknown() throws Exception {
     PendingRequest request = new PendingRequests().begin(it -> Thread.currentThread().interrupt());
     request.claim();
-    Delivery end = request.awaitOrCancel(0);
+    ReplicaEvent end = request.awaitOrCancel(0);
     assertThat(Thread.interrupted()).isTrue();
     assertUnknown(end);
   }
 
-  private static void assertUnknown(Delivery end) {
-    assertThat(((Delivery.Settled) end).result()).isEqualTo(new RequestResult.Unknown());
+  private static void assertUnknown(ReplicaEvent end) {
+    assertThat(((ReplicaEvent.Settled) end).result()).isEqualTo(new RequestResult.Unknown());
   }
 
   private static WeakReference<PendingRequest> withdrawn(ReplicaLoop loop) throws Exception {
     PendingRequest answer = loop.ask(Input.Read::new);
-    Delivery end = answer.awaitOrCancel(0);
-    assertThat(((Delivery.Settled) end).result())
+    ReplicaEvent end = answer.awaitOrCancel(0);
+    assertThat(((ReplicaEvent.Settled) end).result())
         .isEqualTo(new RequestResult.Refused(RequestResult.Reason.WITHDRAWN));
     return new WeakReference<>(answer);
   }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -87,7 +87,7 @@ class SlowLeaderDiskTest implements WatchedStore.Watch {
         case 3 -> snapshot();
         case 4 ->
             assertThat(leader.ask(Input.Read::new).awaitOrCancel(CALL))
-                .isInstanceOf(Delivery.Readable.class);
+                .isInstanceOf(ReplicaEvent.Readable.class);
         case 5 -> mustHoldWhatWasAcknowledged();
         default -> append(random);
       }
@@ -116,7 +116,7 @@ class SlowLeaderDiskTest implements WatchedStore.Watch {
 
     diskWorks.complete(true);
     assertThat(commit.awaitOrCancel(CALL))
-        .isEqualTo(new Delivery.Settled(commit.request(), new RequestResult.Taken(voted)));
+        .isEqualTo(new ReplicaEvent.Settled(commit.request(), new RequestResult.Taken(voted)));
   }
 
   @Test
@@ -152,8 +152,8 @@ class SlowLeaderDiskTest implements WatchedStore.Watch {
         List.of(
             new Content.Chunk(epoch, base.begin(), 0, Bytes.EMPTY),
             new Content.Cut(epoch, base, 1))) {
-      Delivery end = leader.ask(request -> new Input.Propose(request, content)).awaitOrCancel(CALL);
-      assertThat(((Delivery.Settled) end).result()).isInstanceOf(RequestResult.Taken.class);
+      ReplicaEvent end = leader.ask(request -> new Input.Propose(request, content)).awaitOrCancel(CALL);
+      assertThat(((ReplicaEvent.Settled) end).result()).isInstanceOf(RequestResult.Taken.class);
     }
     acknowledged.headMap(base.begin().value()).clear();
   }

@@ -4,7 +4,7 @@ import static io.registrar.log.internal.runtime.SyncRules.require;
 
 import io.registrar.log.internal.consensus.message.ProtocolVersion;
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.Bounds;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.consensus.step.RequestId;
@@ -41,7 +41,7 @@ final class SyncHistory {
   private final List<Frame> wire = new ArrayList<>();
   private final Random random;
   private final SyncRules rules;
-  private final Bounds bounds;
+  private final ReplicaLimits bounds;
   private final int longestHold;
   private Optional<JobWaiter> waiter = Optional.empty();
   private MemberId writer = new MemberId(1);
@@ -55,7 +55,7 @@ final class SyncHistory {
     int size = oneOf(1, 2, 3, 3, 3, 5);
     IntStream.rangeClosed(1, size).mapToObj(MemberId::new).forEach(members::add);
     rules = new SyncRules(size, judged);
-    bounds = new Bounds(4 << 20, 64, oneOf(64, 1 << 20), 64, oneOf(1 << 10, 16 << 20));
+    bounds = new ReplicaLimits(4 << 20, 64, oneOf(64, 1 << 20), 64, oneOf(1 << 10, 16 << 20));
     longestHold = oneOf(10, 40, 400);
   }
 

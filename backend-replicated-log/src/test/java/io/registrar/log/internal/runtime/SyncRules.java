@@ -6,7 +6,7 @@ import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.model.DurableProgress;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.LogBase;
@@ -110,13 +110,13 @@ final class SyncRules {
     }
   }
 
-  void answers(Delivery answer) {
+  void answers(ReplicaEvent answer) {
     Position position = Position.ZERO;
-    if (answer instanceof Delivery.Acquired it) {
+    if (answer instanceof ReplicaEvent.Acquired it) {
       position = it.position();
-    } else if (answer instanceof Delivery.Readable it) {
+    } else if (answer instanceof ReplicaEvent.Readable it) {
       position = it.position();
-    } else if (answer instanceof Delivery.Settled it
+    } else if (answer instanceof ReplicaEvent.Settled it
         && it.result() instanceof RequestResult.Taken taken) {
       judged.add("answered Taken");
       position = taken.position();

@@ -3,7 +3,7 @@ package io.registrar.log.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -56,15 +56,15 @@ final class TestReplicas {
   static long acquire(ReplicaLoop loop) throws Exception {
     assertThat(loop.await(ReplicaStatus::votes, CALL).votes()).isTrue();
     Bytes owner = Bytes.of(new byte[] {1});
-    Delivery end = loop.ask(request -> new Input.Acquire(request, owner, 0)).awaitOrCancel(CALL);
-    return ((Delivery.Acquired) end).epoch();
+    ReplicaEvent end = loop.ask(request -> new Input.Acquire(request, owner, 0)).awaitOrCancel(CALL);
+    return ((ReplicaEvent.Acquired) end).epoch();
   }
 
   /** Appends what makes this version, and answers how that ended. */
   static RequestResult append(ReplicaLoop loop, long epoch, long version, Bytes payload)
       throws ReplicaEndedException {
     Content.Append entry = new Content.Append(epoch, version - 1, version, payload);
-    Delivery end = loop.ask(request -> new Input.Propose(request, entry)).awaitOrCancel(CALL);
-    return ((Delivery.Settled) end).result();
+    ReplicaEvent end = loop.ask(request -> new Input.Propose(request, entry)).awaitOrCancel(CALL);
+    return ((ReplicaEvent.Settled) end).result();
   }
 }

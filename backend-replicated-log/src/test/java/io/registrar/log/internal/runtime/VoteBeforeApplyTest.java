@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.storage.SegmentedStore;
 import io.registrar.log.paxos.Bytes;
@@ -77,7 +77,7 @@ class VoteBeforeApplyTest {
 
   private final class Follower extends NoOpListener {
     @Override
-    public void chosen(Position position, Entry entry, Delivery.Effect effect) {
+    public void chosen(Position position, Entry entry, ReplicaEvent.Effect effect) {
       done.add("take up");
     }
   }

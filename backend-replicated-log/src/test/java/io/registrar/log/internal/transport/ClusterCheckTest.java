@@ -195,7 +195,7 @@ class ClusterCheckTest {
   @Test
   void aMemberThatRemembersItsLogAcceptsThatAndNoOther() throws IOException {
     TestPeer lost =
-        start(TestPeer.options(3, 0), NO_LOG, new Affiliation(Optional.of("registry"), LOG));
+        start(TestPeer.options(3, 0), NO_LOG, new ClusterIdentity(Optional.of("registry"), LOG));
     TestPeer stranger = start(1, Optional.of(new EnsembleId(2, 2)), "registry");
     TestPeer voter = start(2, LOG, "jobs");
     lost.network.addresses().announce(stranger.id, TestPeer.loopback(1));
@@ -227,7 +227,7 @@ class ClusterCheckTest {
     ConnectionThreads threads = new ConnectionThreads("look-ups");
     ClusterCheck check =
         new ClusterCheck(
-            Affiliation.NONE,
+            ClusterIdentity.NONE,
             () -> new PeerIdentity(member(3), NO_LOG),
             book,
             new AddressComparison(this::resolve, threads, patience),
@@ -267,15 +267,15 @@ class ClusterCheckTest {
     return new Member(new MemberId(id), new Incarnation(id));
   }
 
-  private static Affiliation named(String name) {
-    return new Affiliation(Optional.of(name).filter(it -> !it.isEmpty()), NO_LOG);
+  private static ClusterIdentity named(String name) {
+    return new ClusterIdentity(Optional.of(name).filter(it -> !it.isEmpty()), NO_LOG);
   }
 
   private TestPeer start(int id, Optional<EnsembleId> log, String name) throws IOException {
     return start(TestPeer.options(id, 0), log, named(name));
   }
 
-  private TestPeer start(NetworkOptions options, Optional<EnsembleId> log, Affiliation affiliation)
+  private TestPeer start(NetworkOptions options, Optional<EnsembleId> log, ClusterIdentity affiliation)
       throws IOException {
     TestPeer peer = TestPeer.start(options, log, affiliation, this::resolve);
     peers.add(peer);

@@ -39,7 +39,7 @@ final class TestPeer implements AutoCloseable {
   private TestPeer(
       NetworkOptions options,
       Optional<EnsembleId> ensemble,
-      Affiliation affiliation,
+      ClusterIdentity affiliation,
       AddressComparison.Resolver resolver) {
     this.id = options.self();
     Member member = new Member(id, new Incarnation(100 + id.value()));
@@ -74,13 +74,13 @@ final class TestPeer implements AutoCloseable {
   }
 
   static TestPeer start(NetworkOptions options, Optional<EnsembleId> ensemble) throws IOException {
-    return start(options, ensemble, Affiliation.NONE, InetAddress::getAllByName);
+    return start(options, ensemble, ClusterIdentity.NONE, InetAddress::getAllByName);
   }
 
   static TestPeer start(
       NetworkOptions options,
       Optional<EnsembleId> ensemble,
-      Affiliation affiliation,
+      ClusterIdentity affiliation,
       AddressComparison.Resolver resolver)
       throws IOException {
     TestPeer peer = new TestPeer(options, ensemble, affiliation, resolver);

@@ -1,6 +1,6 @@
 package io.registrar.log.sim.endurance;
 
-import io.registrar.log.internal.consensus.step.Bounds;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.sim.RandomStream;
 import java.util.EnumSet;
 import java.util.Set;
@@ -25,13 +25,13 @@ record Conditions(
 
   static final int LARGEST_CHUNK = (1 << 20) / SCALE;
 
-  static final Bounds BOUNDS =
-      new Bounds(
-          Bounds.DEFAULT.entryBytes() / SCALE,
-          Bounds.DEFAULT.pending(),
-          Bounds.DEFAULT.catchUpBytes() / SCALE,
-          Bounds.DEFAULT.distance(),
-          Bounds.DEFAULT.unsyncedBytes() / SCALE);
+  static final ReplicaLimits BOUNDS =
+      new ReplicaLimits(
+          ReplicaLimits.DEFAULT.entryBytes() / SCALE,
+          ReplicaLimits.DEFAULT.pending(),
+          ReplicaLimits.DEFAULT.catchUpBytes() / SCALE,
+          ReplicaLimits.DEFAULT.distance(),
+          ReplicaLimits.DEFAULT.unsyncedBytes() / SCALE);
 
   private static final int SMALL_BYTES = 2 << 10;
   private static final long GIGABIT = 125_000;

@@ -1,7 +1,7 @@
 package io.registrar.log.sim.endurance;
 
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.sim.oracle.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +23,10 @@ final class KeptLog {
 
   private final List<Cut> cuts = new ArrayList<>();
 
-  void told(Delivery delivery, long now) {
-    if (delivery instanceof Delivery.Chosen it) {
+  void told(ReplicaEvent delivery, long now) {
+    if (delivery instanceof ReplicaEvent.Chosen it) {
       cuts.forEach(cut -> cut.bytesSince += it.entry().content().encodedSize());
-      if (it.effect() == Delivery.Effect.TAKEN && it.entry().content() instanceof Content.Cut cut) {
+      if (it.effect() == ReplicaEvent.Effect.TAKEN && it.entry().content() instanceof Content.Cut cut) {
         cuts.add(new Cut(cut.base().begin().value()));
       }
       for (Cut older : cuts.subList(0, Math.max(0, cuts.size() - 1))) {

@@ -5,7 +5,7 @@ import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.EnvelopeCodec;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
@@ -166,7 +166,7 @@ final class Machine {
               + " messages at once");
     }
     output.send().forEach(this::send);
-    for (Delivery delivery : output.deliver()) {
+    for (ReplicaEvent delivery : output.deliver()) {
       trace("its master", delivery);
       cluster.oracle.told(index, delivery, store);
       kept.told(delivery, cluster.now());

@@ -1,7 +1,7 @@
 package io.registrar.log.sim.endurance;
 
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -23,7 +23,7 @@ final class Master {
   private final Cluster cluster;
   private final Machine machine;
   private final RandomStream random;
-  private final Map<RequestId, Consumer<Delivery>> open = new HashMap<>();
+  private final Map<RequestId, Consumer<ReplicaEvent>> open = new HashMap<>();
   private Optional<RequestId> acquiring = Optional.empty();
   private long epoch;
   private int leasesLost;
@@ -60,8 +60,8 @@ final class Master {
     return committedBytes;
   }
 
-  void told(Delivery delivery) {
-    if (delivery instanceof Delivery.LeaseEnded) {
+  void told(ReplicaEvent delivery) {
+    if (delivery instanceof ReplicaEvent.LeaseEnded) {
       leasesLost++;
       epoch = 0;
       acquiring.ifPresent(request -> machine.step(new Input.Withdraw(request)));
@@ -71,24 +71,24 @@ final class Master {
     }
   }
 
-  private static Optional<RequestId> answered(Delivery delivery) {
-    if (delivery instanceof Delivery.Settled it) {
+  private static Optional<RequestId> answered(ReplicaEvent delivery) {
+    if (delivery instanceof ReplicaEvent.Settled it) {
       return Optional.of(it.request());
-    } else if (delivery instanceof Delivery.Elected it) {
+    } else if (delivery instanceof ReplicaEvent.Elected it) {
       return Optional.of(it.request());
-    } else if (delivery instanceof Delivery.Acquired it) {
+    } else if (delivery instanceof ReplicaEvent.Acquired it) {
       return Optional.of(it.request());
-    } else if (delivery instanceof Delivery.Confirmed it) {
+    } else if (delivery instanceof ReplicaEvent.Confirmed it) {
       return Optional.of(it.request());
     }
-    return delivery instanceof Delivery.Readable it ? Optional.of(it.request()) : Optional.empty();
+    return delivery instanceof ReplicaEvent.Readable it ? Optional.of(it.request()) : Optional.empty();
   }
 
   private void campaign() {
     ask(
         Input.Campaign::new,
         end -> {
-          if (end instanceof Delivery.Elected) {
+          if (end instanceof ReplicaEvent.Elected) {
             acquire(leasesLost);
           } else {
             machine.after(100, this::campaign);
@@ -97,9 +97,9 @@ final class Master {
   }
 
   private void acquire(int term) {
-    Consumer<Delivery> begin =
+    Consumer<ReplicaEvent> begin =
         end -> {
-          if (end instanceof Delivery.Acquired it && term == leasesLost) {
+          if (end instanceof ReplicaEvent.Acquired it && term == leasesLost) {
             epoch = it.epoch();
             committedAt = cluster.now();
             commit(epoch);
@@ -114,7 +114,7 @@ final class Master {
     ask(
         Input.Read::new,
         end -> {
-          readAt = end instanceof Delivery.Readable ? cluster.now() : readAt;
+          readAt = end instanceof ReplicaEvent.Readable ? cluster.now() : readAt;
           machine.after(random.between(100, 1_000), this::read);
         });
   }
@@ -170,7 +170,7 @@ final class Master {
     open.put(
         request,
         end -> {
-          if (end instanceof Delivery.Settled it && it.result() instanceof RequestResult.Taken) {
+          if (end instanceof ReplicaEvent.Settled it && it.result() instanceof RequestResult.Taken) {
             committedBytes += content.encodedSize();
             ifTaken.run();
           }
@@ -178,7 +178,7 @@ final class Master {
     machine.step(new Input.Propose(request, content));
   }
 
-  private RequestId ask(Function<RequestId, Input> input, Consumer<Delivery> then) {
+  private RequestId ask(Function<RequestId, Input> input, Consumer<ReplicaEvent> then) {
     RequestId request = cluster.nextRequest();
     cluster.oracle.sessions().asked(cluster.ensemble(), request);
     open.put(request, then);

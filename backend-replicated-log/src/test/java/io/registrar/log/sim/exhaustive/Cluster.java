@@ -8,7 +8,7 @@ import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
@@ -197,11 +197,11 @@ final class Cluster {
       sort(index, outgoing, envelope.message());
     }
     output.load().forEach(load -> load(index, load));
-    for (Delivery delivery : output.deliver()) {
+    for (ReplicaEvent delivery : output.deliver()) {
       oracle.told(index, delivery, nodes[index].image);
-      if (delivery instanceof Delivery.Acquired acquired) {
+      if (delivery instanceof ReplicaEvent.Acquired acquired) {
         nodes[index].epoch = acquired.epoch();
-      } else if (delivery instanceof Delivery.Chosen chosen
+      } else if (delivery instanceof ReplicaEvent.Chosen chosen
           && chosen.entry().content() instanceof Content.Append append) {
         nodes[index].version = append.version();
       }

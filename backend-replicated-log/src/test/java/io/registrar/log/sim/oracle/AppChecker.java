@@ -1,6 +1,6 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.Footing;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ public final class AppChecker {
     return footing;
   }
 
-  void replayed(Delivery.Replay replay, Image store) {
+  void replayed(ReplicaEvent.Replay replay, Image store) {
     long begin = replay.footing().base().begin().value();
     long through = replay.through().value();
     find(replay.footing())
@@ -48,7 +48,7 @@ public final class AppChecker {
     applied = through;
   }
 
-  void chosen(Delivery.Chosen chosen) {
+  void chosen(ReplicaEvent.Chosen chosen) {
     long position = chosen.position().value();
     if (footing.isEmpty() || position != applied + 1) {
       throw new Violation("I13", name() + " is told #" + position + " after #" + applied);
@@ -57,7 +57,7 @@ public final class AppChecker {
         .ifPresent(
             e -> {
               e.requireChosen(position, chosen.entry(), name());
-              boolean taken = chosen.effect() == Delivery.Effect.TAKEN;
+              boolean taken = chosen.effect() == ReplicaEvent.Effect.TAKEN;
               if (taken != e.history().after(position).taken()) {
                 throw new Violation(
                     "I13",
@@ -73,7 +73,7 @@ public final class AppChecker {
     applied = position;
   }
 
-  void truncated(Delivery.Truncated truncated) {
+  void truncated(ReplicaEvent.Truncated truncated) {
     footing = Optional.of(truncated.footing());
   }
 

@@ -1,6 +1,6 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -21,13 +21,13 @@ final class Leases {
     holders.remove(host);
   }
 
-  void told(int host, Delivery delivery) {
-    if (delivery instanceof Delivery.LeaseEnded) {
+  void told(int host, ReplicaEvent delivery) {
+    if (delivery instanceof ReplicaEvent.LeaseEnded) {
       holders.remove(host);
-    } else if (delivery instanceof Delivery.Stopped && holders.contains(host)) {
+    } else if (delivery instanceof ReplicaEvent.Stopped && holders.contains(host)) {
       throw new Violation(
           "L2", "process " + host + " stops, and was not told before that its lease has ended");
-    } else if (delivery instanceof Delivery.Elected) {
+    } else if (delivery instanceof ReplicaEvent.Elected) {
       if (clocksAreRight && !holders.isEmpty() && !holders.equals(Set.of(host))) {
         throw new Violation(
             "L1", "process " + host + " is elected while " + holders + " holds the lease");

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.log.internal.consensus.model.Ballot;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.paxos.StopReason;
 import org.junit.jupiter.api.Test;
 
 class LeasesTest {
   private static final RequestId CAMPAIGN = new RequestId(1);
-  private static final Delivery ELECTED = new Delivery.Elected(CAMPAIGN, Ballot.NONE);
-  private static final Delivery STOPPED = new Delivery.Stopped(StopReason.FOUNDED_ALONE);
+  private static final ReplicaEvent ELECTED = new ReplicaEvent.Elected(CAMPAIGN, Ballot.NONE);
+  private static final ReplicaEvent STOPPED = new ReplicaEvent.Stopped(StopReason.FOUNDED_ALONE);
 
   private final Leases leases = new Leases();
 
@@ -23,7 +23,7 @@ class LeasesTest {
         .isInstanceOf(Violation.class)
         .hasMessageStartingWith("L2");
 
-    leases.told(1, new Delivery.LeaseEnded(CAMPAIGN));
+    leases.told(1, new ReplicaEvent.LeaseEnded(CAMPAIGN));
     assertThatCode(() -> leases.told(1, STOPPED)).doesNotThrowAnyException();
   }
 

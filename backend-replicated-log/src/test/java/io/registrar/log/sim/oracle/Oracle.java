@@ -2,7 +2,7 @@ package io.registrar.log.sim.oracle;
 
 import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.model.DurableRecord;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.LogBase;
 import java.util.HashMap;
 import java.util.List;
@@ -115,14 +115,14 @@ public final class Oracle {
   }
 
   /** What an application is told; {@code store} is what its store holds by then, synced or not. */
-  public void told(int host, Delivery delivery, Image store) {
-    if (delivery instanceof Delivery.Replay it) {
+  public void told(int host, ReplicaEvent delivery, Image store) {
+    if (delivery instanceof ReplicaEvent.Replay it) {
       apps.get(host).replayed(it, store);
       known(host);
-    } else if (delivery instanceof Delivery.Chosen it) {
+    } else if (delivery instanceof ReplicaEvent.Chosen it) {
       apps.get(host).chosen(it);
       known(host);
-    } else if (delivery instanceof Delivery.Truncated it) {
+    } else if (delivery instanceof ReplicaEvent.Truncated it) {
       apps.get(host).truncated(it);
     } else {
       leases.told(host, delivery);
@@ -138,21 +138,21 @@ public final class Oracle {
         .ifPresent(e -> sessions.told(e, app.applied()));
   }
 
-  private void answered(int host, Delivery delivery) {
+  private void answered(int host, ReplicaEvent delivery) {
     Optional<Ensemble> ensemble = disks.get(host).image().ensemble().flatMap(ensembles::find);
     if (ensemble.isEmpty()) {
       return;
     }
     Ensemble e = ensemble.get();
-    if (delivery instanceof Delivery.Acquired it) {
+    if (delivery instanceof ReplicaEvent.Acquired it) {
       sessions.acquired(e, it.request(), it.epoch(), it.position().value());
       requireApplied(host, it.position().value());
-    } else if (delivery instanceof Delivery.Confirmed it) {
+    } else if (delivery instanceof ReplicaEvent.Confirmed it) {
       sessions.confirmed(it.request(), it.epoch());
-    } else if (delivery instanceof Delivery.Readable it) {
+    } else if (delivery instanceof ReplicaEvent.Readable it) {
       sessions.readable(e, it.request(), it.position().value());
       requireApplied(host, it.position().value());
-    } else if (delivery instanceof Delivery.Settled it) {
+    } else if (delivery instanceof ReplicaEvent.Settled it) {
       sessions.settled(e, it.request(), it.result());
     }
   }

@@ -11,7 +11,7 @@ import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.Succession;
 import io.registrar.internal.calls.CallWatcher;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
@@ -27,12 +27,12 @@ import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.leader.internal.state.ElectorSettings;
 import io.registrar.leader.internal.storage.OpenStorage;
 import io.registrar.leader.internal.term.CurrentTerm;
-import io.registrar.leader.internal.term.ElectionLease;
+import io.registrar.leader.internal.term.LeaseKeeper;
 import io.registrar.leader.internal.term.PauseDetector;
 import io.registrar.leader.internal.term.PendingMove;
 import io.registrar.leader.internal.term.Shutdown;
 import io.registrar.leader.internal.term.Term;
-import io.registrar.leader.internal.term.TermEnd;
+import io.registrar.leader.internal.term.EndReason;
 import io.registrar.record.Records;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
@@ -185,7 +185,7 @@ public final class ElectorLoop {
   }
 
   private void run() {
-    TermEnd end = TermEnd.CLOSED;
+    EndReason end = EndReason.CLOSED;
     try {
       end = loop();
       if (!closing && end.leavesStorageReadable()) { // this master still answers reads
@@ -194,8 +194,8 @@ public final class ElectorLoop {
     } catch (InterruptedException e) {
       LOG.debug("standing down", e);
     } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
-      end = TermEnd.UNEXPLAINED; // the fallback if the next line runs out of memory
-      end = TermEnd.fault("in the elector", e);
+      end = EndReason.UNEXPLAINED; // the fallback if the next line runs out of memory
+      end = EndReason.fault("in the elector", e);
       LOG.error("unexpected failure in the elector", e);
     } finally {
       try {
@@ -210,12 +210,12 @@ public final class ElectorLoop {
     }
   }
 
-  private TermEnd loop() throws InterruptedException {
+  private EndReason loop() throws InterruptedException {
     state.storage.listensAt(stepDownSignal.await(options.address()));
     while (true) {
-      TermEnd why = openings.isFirst() ? tryToLead().atFirstOpening() : tryToLead();
+      EndReason why = openings.isFirst() ? tryToLead().atFirstOpening() : tryToLead();
       if (stepDownSignal.isSet()) {
-        return TermEnd.CLOSED;
+        return EndReason.CLOSED;
       }
       NextStep next = NextStep.after(why, options.afterLostLead(), files::look, state.isRemote());
       if (next.awaitsDirectory()) {
@@ -228,7 +228,7 @@ public final class ElectorLoop {
     }
   }
 
-  private void awaitOwnDirectory(TermEnd why) throws InterruptedException {
+  private void awaitOwnDirectory(EndReason why) throws InterruptedException {
     warning.warn("this master does not lead, and stays up for its records", why.explanation());
     state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
     state.candidates.keepWarm();
@@ -238,7 +238,7 @@ public final class ElectorLoop {
     }
   }
 
-  private void goOn(TermEnd why, Action action) throws InterruptedException {
+  private void goOn(EndReason why, Action action) throws InterruptedException {
     state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
     state.lateRuns.trouble().ifPresent(late -> warning.warn("a task is late", late));
     if (action == Action.FOLLOW_MOVE) {
@@ -259,30 +259,30 @@ public final class ElectorLoop {
   }
 
   /** Opens the storage, stands by, takes over, leads and ends the term. Returns why that ended. */
-  private TermEnd tryToLead() throws InterruptedException {
+  private EndReason tryToLead() throws InterruptedException {
     OpenStorage storage;
     try {
       storage = openings.open();
     } catch (UnfitRegistryException e) {
-      return Takeover.refused(e, state.standing(), state.storage);
+      return RecoveryAttempt.refused(e, state.standing(), state.storage);
     } catch (StorageException | IllegalArgumentException e) {
-      return TermEnd.notOpened(e);
+      return EndReason.notOpened(e);
     }
-    Optional<ElectionLease> lease = Optional.empty();
+    Optional<LeaseKeeper> lease = Optional.empty();
     try {
       lease = standBy(storage);
       return takeOver(storage, lease);
     } catch (UnfitRegistryException e) {
-      return Takeover.refused(e, state.standing(), state.storage);
+      return RecoveryAttempt.refused(e, state.standing(), state.storage);
     } catch (StorageException e) {
-      return TermEnd.notElected(e);
+      return EndReason.notElected(e);
     } finally {
-      lease.ifPresent(ElectionLease::resign); // in case no term came to own the lease
+      lease.ifPresent(LeaseKeeper::resign); // in case no term came to own the lease
     }
   }
 
   /** Waits for the lease; empty if the storage has no election. */
-  private Optional<ElectionLease> standBy(OpenStorage storage)
+  private Optional<LeaseKeeper> standBy(OpenStorage storage)
       throws StorageException, UnfitRegistryException, InterruptedException {
     if (storage.election().isEmpty()) {
       candidacy.awaitChance();
@@ -295,8 +295,8 @@ public final class ElectorLoop {
     }
     state.candidates.announce();
     Leadership won = offered(election, win(election));
-    ElectionLease lease =
-        new ElectionLease(
+    LeaseKeeper lease =
+        new LeaseKeeper(
             won,
             within -> candidacy.campaignOnce(election, within).map(it -> offered(election, it)),
             options.patience(),
@@ -326,12 +326,12 @@ public final class ElectorLoop {
     return candidacy.campaign(election);
   }
 
-  private TermEnd takeOver(OpenStorage storage, Optional<ElectionLease> lease)
+  private EndReason takeOver(OpenStorage storage, Optional<LeaseKeeper> lease)
       throws UnfitRegistryException {
     Optional<Records> moved = justMoved;
     justMoved = Optional.empty();
     try (StandingCell.Reporter reporter = state.standingCell.reporter()) {
-      Registrar registrar = Takeover.run(state.storage, state.repair(), storage, moved, reporter);
+      Registrar registrar = RecoveryAttempt.run(state.storage, state.repair(), storage, moved, reporter);
       try {
         return lead(
             new Term(
@@ -346,7 +346,7 @@ public final class ElectorLoop {
     }
   }
 
-  private TermEnd lead(Term now) {
+  private EndReason lead(Term now) {
     term.set(Optional.of(now));
     state.standingCell.report(StandingEvent.Step.TERM_BEGUN);
     now.startMonitoring(); // before logging, which may block on a hung disk
@@ -364,11 +364,11 @@ public final class ElectorLoop {
       state.terms().begin();
       state.storage.changed();
       crashDetection.ifPresent(detection -> detection.publish(now.registrar()));
-      TermEnd why = now.serve(listener, state.lateRuns);
+      EndReason why = now.serve(listener, state.lateRuns);
       state.terms().end(why.reason());
       state.standingCell.report(new StandingEvent.AttemptEnded(why.explanation()));
       backoff.led(System.nanoTime() - begun);
-      if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
+      if (why.remedy() == EndReason.Remedy.FOLLOW_MOVE) {
         openings.follow(now.move().orElseThrow());
         justMoved = Optional.of(now.registrar().registry().records());
       }
@@ -385,7 +385,7 @@ public final class ElectorLoop {
       LOG.info(
           "{} stands by{}", state.candidates.name(), state.neverLeads() ? ", and never leads" : "");
       state.terms().standBy();
-      state.calls.run(Place.LEADER_LISTENER, listener::standBy);
+      state.calls.run(CallSite.LEADER_LISTENER, listener::standBy);
     }
   }
 

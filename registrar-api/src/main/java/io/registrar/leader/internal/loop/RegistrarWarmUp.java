@@ -7,11 +7,11 @@ import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.leading.TopPackage;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
@@ -44,7 +44,7 @@ final class RegistrarWarmUp {
     try {
       warmUp(options, listener);
     } catch (Exception | LinkageError | AssertionError e) {
-      calls.threw(Place.LEADER_LISTENER, e);
+      calls.threw(CallSite.LEADER_LISTENER, e);
       LOG.warn("the warm-up failed; a takeover will be slower", e);
     }
   }
@@ -69,7 +69,7 @@ final class RegistrarWarmUp {
   private static Registrar takeOver(Storage storage, RegistrarOptions options)
       throws RecoveryException, UnfitRegistryException, InterruptedException {
     StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
-    Setup setup =
+    RegistrarSetup setup =
         new LocalCopy(standing).setup(options, RegistrarObserver.NONE, new ForeignCalls());
     try (FeedFollower warm = new FeedFollower(storage, setup, standing)) {
       warm.awaitCopy(options.fetchTimeout());

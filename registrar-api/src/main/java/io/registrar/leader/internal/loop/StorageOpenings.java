@@ -3,7 +3,7 @@ package io.registrar.leader.internal.loop;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.StorageLocation;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
@@ -63,7 +63,7 @@ final class StorageOpenings {
     }
     RegistrarOptions now = storage.placement().options();
     OpenStorage opened;
-    try (var call = calls.enter(Place.STORAGE, now.fetchTimeout())) {
+    try (var call = calls.enter(CallSite.STORAGE, now.fetchTimeout())) {
       if (isFirst()) { // there is no copy yet, so this only adds to the reason
         StorageLocation.of(source)
             .flatMap(StorageLocation::doubt)

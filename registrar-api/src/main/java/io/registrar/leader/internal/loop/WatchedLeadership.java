@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.loop;
 
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.leader.internal.state.OptionalMethod;
 import io.registrar.spi.Leadership;
 import java.time.Duration;
@@ -16,13 +16,13 @@ record WatchedLeadership(Leadership inner, ForeignCalls calls) implements Leader
 
   @Override
   public boolean awaitEnd(Duration timeout) throws InterruptedException {
-    return calls.make(Place.ELECTION, timeout, () -> inner.awaitEnd(timeout));
+    return calls.make(CallSite.ELECTION, timeout, () -> inner.awaitEnd(timeout));
   }
 
   @Override
   public void resign() {
     try {
-      calls.run(Place.ELECTION, RESIGNS_WITHIN, inner::resign);
+      calls.run(CallSite.ELECTION, RESIGNS_WITHIN, inner::resign);
     } catch (RuntimeException e) {
       LOG.error("the lease could not be given up", e);
     }
@@ -30,6 +30,6 @@ record WatchedLeadership(Leadership inner, ForeignCalls calls) implements Leader
 
   @Override
   public Optional<String> whyLost() {
-    return calls.make(Place.DIAGNOSIS, Duration.ZERO, () -> OptionalMethod.ask(inner::whyLost));
+    return calls.make(CallSite.DIAGNOSIS, Duration.ZERO, () -> OptionalMethod.ask(inner::whyLost));
   }
 }

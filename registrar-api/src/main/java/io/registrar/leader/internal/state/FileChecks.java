@@ -5,7 +5,7 @@ import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.leader.AfterLostLead;
@@ -179,7 +179,7 @@ public final class FileChecks implements AutoCloseable {
 
     private Optional<Trouble> ask(Storage open) {
       return calls
-          .make(Place.DIAGNOSIS, Duration.ZERO, () -> OptionalMethod.<Path>ask(open::deletedFile))
+          .make(CallSite.DIAGNOSIS, Duration.ZERO, () -> OptionalMethod.<Path>ask(open::deletedFile))
           .map(FileChecks::troubleWith);
     }
   }

@@ -7,7 +7,7 @@ import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.ForeignCall;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
@@ -164,10 +164,10 @@ public final class HealthMonitor implements AutoCloseable {
   }
 
   private Trouble troubleOf(ForeignCall call) {
-    if (call.place() == Place.CALLBACK) {
+    if (call.place() == CallSite.CALLBACK) {
       return Trouble.Kind.CALLBACK_BLOCKED.of(CallVerdict.BLOCKED_AFTER.toSeconds() + " seconds");
     }
-    return call.place() == Place.OPERATION && call.hasLasted(storeTimeout)
+    return call.place() == CallSite.OPERATION && call.hasLasted(storeTimeout)
         ? Trouble.Kind.OPERATION_BLOCKED.of(DurationText.format(storeTimeout))
         : Trouble.Kind.CALL_BLOCKED.of(call.describe());
   }

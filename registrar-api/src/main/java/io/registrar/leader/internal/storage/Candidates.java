@@ -2,7 +2,7 @@ package io.registrar.leader.internal.storage;
 
 import io.registrar.internal.Succession;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.follow.CachedValue;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
@@ -57,7 +57,7 @@ public final class Candidates {
     synchronized (announcing) {
       storage
           .election()
-          .ifPresent(election -> calls.run(Place.ELECTION, () -> election.announce(shown())));
+          .ifPresent(election -> calls.run(CallSite.ELECTION, () -> election.announce(shown())));
     }
   }
 
@@ -67,7 +67,7 @@ public final class Candidates {
   }
 
   public Optional<Leadership> campaign(Election election, Duration round) throws StorageException {
-    return calls.make(Place.ELECTION, round, () -> election.campaign(self(), round));
+    return calls.make(CallSite.ELECTION, round, () -> election.campaign(self(), round));
   }
 
   /**
@@ -95,7 +95,7 @@ public final class Candidates {
 
   /** Asks now, and may name this master. */
   public Optional<Candidate> leaderOf(Election election) throws StorageException {
-    return calls.make(Place.ELECTION, LEADER_WITHIN, () -> election.leader(LEADER_WITHIN));
+    return calls.make(CallSite.ELECTION, LEADER_WITHIN, () -> election.leader(LEADER_WITHIN));
   }
 
   /** Whether the local replica votes; empty if the storage has no members. May block briefly. */

@@ -3,9 +3,9 @@ package io.registrar.leader.internal.storage;
 import io.registrar.RegistrarObserver;
 import io.registrar.internal.StorageLocation;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.follow.LocalCopy;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.WitnessDirectory;
@@ -109,7 +109,7 @@ public final class CurrentStorage {
   }
 
   /** What a new term's registrar works with. */
-  public Setup forNewTerm() {
+  public RegistrarSetup forNewTerm() {
     return copy.setup(placement.options(), observer, calls.forNewTerm());
   }
 
@@ -131,7 +131,7 @@ public final class CurrentStorage {
       storage = null;
     }
     // Close outside the lock, because closing takes seconds if the engine hangs.
-    former.ifPresent(it -> copy.detach(() -> calls.run(Place.STORAGE, CLOSES_WITHIN, it::close)));
+    former.ifPresent(it -> copy.detach(() -> calls.run(CallSite.STORAGE, CLOSES_WITHIN, it::close)));
   }
 
   /** Closes the storage permanently. */

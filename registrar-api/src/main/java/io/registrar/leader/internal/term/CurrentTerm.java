@@ -39,21 +39,21 @@ public final class CurrentTerm {
 
   /** Ends the term for a successor, once its holds are released. */
   public void handOver() {
-    leaveToOthers(TermEnd.HANDED_OVER);
+    leaveToOthers(EndReason.HANDED_OVER);
   }
 
   /** As {@link #handOver}, but the elector may end afterwards. */
   public void resign() {
-    leaveToOthers(TermEnd.RESIGNED);
+    leaveToOthers(EndReason.RESIGNED);
   }
 
-  private void leaveToOthers(TermEnd how) {
+  private void leaveToOthers(EndReason how) {
     term.filter(Term::canBeHandedOver).ifPresent(now -> now.endWhenReleased(how));
   }
 
   /** Ends the term with its elector, once its holds are released. */
   public void standDown() {
-    term.ifPresent(now -> now.endWhenReleased(TermEnd.CLOSED));
+    term.ifPresent(now -> now.endWhenReleased(EndReason.CLOSED));
   }
 
   /** Moves the term's registry, which ends the term. Blocks until it has moved. */
@@ -74,9 +74,9 @@ public final class CurrentTerm {
 
   /** Lets an election end the term when another master would lead better. */
   public void offerTo(Succession succession) {
-    succession.handOverWith(first -> term.ifPresent(now -> now.endAfter(first, TermEnd.SLOW_DISK)));
+    succession.handOverWith(first -> term.ifPresent(now -> now.endAfter(first, EndReason.SLOW_DISK)));
     succession.leaveLeadWith(
-        first -> term.ifPresent(now -> now.endAfter(first, TermEnd.ANOTHER_DIRECTORY)));
+        first -> term.ifPresent(now -> now.endAfter(first, EndReason.ANOTHER_DIRECTORY)));
   }
 
   public void endIfBeyondLimit() {
@@ -97,6 +97,6 @@ public final class CurrentTerm {
   }
 
   public boolean isCalledByListener() {
-    return term.filter(Term::isCalledByMaster).isPresent();
+    return term.filter(Term::isCalledByListener).isPresent();
   }
 }

@@ -25,7 +25,7 @@ public final class LateRuns {
   private Deadline end = Deadline.after(Duration.ZERO);
 
   /** Once present it stays, even if the run returns after all. */
-  private Optional<TermEnd> overdue = Optional.empty();
+  private Optional<EndReason> overdue = Optional.empty();
 
   public LateRuns(Duration limit) {
     this.limit = limit;
@@ -52,21 +52,21 @@ public final class LateRuns {
   }
 
   /** Why the elector must end; empty until a run has exceeded the limit. */
-  public synchronized Optional<TermEnd> overdue() {
+  public synchronized Optional<EndReason> overdue() {
     if (overdue.isEmpty()) {
       overdue = names().filter(any -> end.hasPassed()).map(this::faultOf);
     }
     return overdue;
   }
 
-  private TermEnd faultOf(String tasks) {
+  private EndReason faultOf(String tasks) {
     String what =
         "a run of "
             + tasks
             + " has not returned "
             + DurationText.format(limit)
             + " after its term; restart this master, and give the task's sockets timeouts";
-    return TermEnd.fault("in the master", new IllegalStateException(what));
+    return EndReason.fault("in the master", new IllegalStateException(what));
   }
 
   private Optional<String> names() {

@@ -3,7 +3,7 @@ package io.registrar.leader.internal.term;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.CallSlot;
-import io.registrar.internal.calls.Place;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.leading.TopPackage;
 import io.registrar.leader.AfterLostLead;
@@ -27,14 +27,14 @@ final class ListenerThread {
   private final Term term;
 
   private final LeadingRegistrar inner;
-  private final TermEnding ending;
+  private final TermShutdown ending;
   private final Supplier<AfterLostLead> choice;
   private final Thread thread;
 
   /**
    * Completes when {@code stopLeading} has ended or the limit has passed, with the fault, if any.
    */
-  private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
+  private final CompletableFuture<Optional<EndReason>> stopped = new CompletableFuture<>();
 
   /** Completes when the listener's code has ended on this thread, however late. */
   private final CompletableFuture<Boolean> returned = new CompletableFuture<>();
@@ -71,14 +71,14 @@ final class ListenerThread {
    *
    * @param tasksMayBeLate whether it is no fault if a periodic task's run exceeds the limit
    */
-  CompletableFuture<Optional<TermEnd>> stop(Duration limit, boolean tasksMayBeLate) {
+  CompletableFuture<Optional<EndReason>> stop(Duration limit, boolean tasksMayBeLate) {
     synchronized (this) {
       if (starting) {
         thread.interrupt();
       }
     }
     CallSlot call = inner.calls().slot();
-    call.enter(Place.LEADER_LISTENER, thread, Duration.ZERO);
+    call.enter(CallSite.LEADER_LISTENER, thread, Duration.ZERO);
     returned.thenRun(call::close);
     boolean isTask = listener instanceof PeriodicListener;
     String late =
@@ -86,10 +86,10 @@ final class ListenerThread {
             + " within "
             + limit.toSeconds()
             + " seconds";
-    Optional<TermEnd> ifLate =
+    Optional<EndReason> ifLate =
         isTask && tasksMayBeLate
             ? Optional.empty()
-            : Optional.of(TermEnd.fault("in the master", new IllegalStateException(late)));
+            : Optional.of(EndReason.fault("in the master", new IllegalStateException(late)));
     return inner.calls().watcher.completeAfter(limit, stopped, ifLate);
   }
 
@@ -115,18 +115,18 @@ final class ListenerThread {
         if (inner.isFailing()) {
           // The listener failed with its registrar, whose termination decides how the term ends.
           LOG.debug("the master's work has failed with its registrar", e);
-        } else if (ending.begin(TermEnd.fault("in the master, as it began to lead", e))) {
+        } else if (ending.begin(EndReason.fault("in the master, as it began to lead", e))) {
           failed("startLeading", e);
         } else {
           LOG.debug("the master was interrupted", e); // expected of a listener that blocks
         }
       } catch (OutOfMemoryError again) {
-        ending.begin(TermEnd.UNEXPLAINED);
+        ending.begin(EndReason.UNEXPLAINED);
       }
     }
   }
 
-  private void stopLeading(TermEnd why) {
+  private void stopLeading(EndReason why) {
     try {
       listener.stopLeading(why.end(choice.get()));
       returned.complete(true); // first, or the elector could take it for late
@@ -135,13 +135,13 @@ final class ListenerThread {
       try {
         failed("stopLeading", e);
       } finally {
-        stopped.complete(Optional.of(TermEnd.fault("in the master, as it stopped leading", e)));
+        stopped.complete(Optional.of(EndReason.fault("in the master, as it stopped leading", e)));
       }
     }
   }
 
   private void failed(String method, Throwable failure) {
-    inner.calls().threw(Place.LEADER_LISTENER, failure);
+    inner.calls().threw(CallSite.LEADER_LISTENER, failure);
     LOG.error("the listener's {} has failed, which ends the elector", method, failure);
   }
 }

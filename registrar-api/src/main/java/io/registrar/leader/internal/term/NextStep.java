@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.term;
 
 import io.registrar.leader.AfterLostLead;
-import io.registrar.leader.internal.term.TermEnd.Remedy;
+import io.registrar.leader.internal.term.EndReason.Remedy;
 import java.util.function.Supplier;
 
 /**
@@ -32,7 +32,7 @@ public record NextStep(boolean awaitsDirectory, Action action) {
    * @param look may block, and is called only if the master could end
    */
   public static NextStep after(
-      TermEnd why, AfterLostLead choice, Supplier<Displaced> look, boolean isRemote) {
+      EndReason why, AfterLostLead choice, Supplier<Displaced> look, boolean isRemote) {
     Remedy remedy = why.remedy();
     if (remedy == Remedy.STAND_BY || remedy == Remedy.FOLLOW_MOVE) {
       return new NextStep(false, remedy == Remedy.STAND_BY ? Action.PAUSE : Action.FOLLOW_MOVE);

@@ -70,7 +70,7 @@ public final class Shutdown {
   }
 
   /** Waits for the first step of a term's end, which has its own limit. */
-  void awaitHolds(TermEnding ending) {
+  void awaitHolds(TermShutdown ending) {
     Duration before = spent();
     long begun = System.nanoTime();
     ending.awaitHolds().join();

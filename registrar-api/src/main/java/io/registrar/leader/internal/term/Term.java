@@ -22,16 +22,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One term of leadership, and what ends it. {@link TermEnding} has the steps of the end. */
+/** One term of leadership, and what ends it. {@link TermShutdown} has the steps of the end. */
 public final class Term {
   private static final Logger LOG = LoggerFactory.getLogger(Term.class);
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final Duration FOR_A_REASON = Duration.ofMillis(100);
 
-  final TermEnding ending;
+  final TermShutdown ending;
   private final Registrar registrar;
-  private final Optional<ElectionLease> lease;
+  private final Optional<LeaseKeeper> lease;
   private final CountDownLatch ended = new CountDownLatch(1);
   private final Supplier<AfterLostLead> choice;
   private volatile Optional<PendingMove> move = Optional.empty();
@@ -39,12 +39,12 @@ public final class Term {
   public Term(
       Registrar registrar,
       StandingCell.Reporter reporter,
-      Optional<ElectionLease> lease,
+      Optional<LeaseKeeper> lease,
       Supplier<AfterLostLead> choice) {
     this.registrar = registrar;
     this.lease = lease;
     this.choice = choice;
-    this.ending = new TermEnding(TopPackage.access().behind(registrar), reporter, lease);
+    this.ending = new TermShutdown(TopPackage.access().behind(registrar), reporter, lease);
     ending.over.thenRun(ended::countDown);
   }
 
@@ -68,7 +68,7 @@ public final class Term {
 
   /** Whether the lease holds by the clock; true without an election. Does not block. */
   boolean holdsLease() {
-    return lease.map(ElectionLease::holds).orElse(true);
+    return lease.map(LeaseKeeper::holds).orElse(true);
   }
 
   /** Whether the storage has an election to choose a successor. */
@@ -77,17 +77,17 @@ public final class Term {
   }
 
   /** Whether the caller is a listener's thread, which the term waits for. */
-  boolean isCalledByMaster() {
+  boolean isCalledByListener() {
     return ListenerThread.currentTerm().equals(Optional.of(this));
   }
 
   /** Ends the term; the first reason wins. Does not block. */
-  void end(TermEnd why) {
+  void end(EndReason why) {
     ending.begin(lease.isPresent() ? why : why.withoutElection());
   }
 
   /** Ends the term once the work that holds the lead has ended. Does not block. */
-  void endWhenReleased(TermEnd why) {
+  void endWhenReleased(EndReason why) {
     ending.awaitHolds().thenRun(() -> end(why));
   }
 
@@ -104,12 +104,12 @@ public final class Term {
           .calls()
           .watcher
           .beyondLimit()
-          .ifPresent(call -> end(TermEnd.blocked(call.describe() + beyond)));
+          .ifPresent(call -> end(EndReason.blocked(call.describe() + beyond)));
     }
   }
 
   /** Runs a task and ends the term, unless it has ended already. */
-  void endAfter(Runnable first, TermEnd why) {
+  void endAfter(Runnable first, EndReason why) {
     if (!isOver()) {
       first.run();
       end(why);
@@ -131,7 +131,7 @@ public final class Term {
 
   private void registrarEnded(Termination termination) {
     try {
-      TermEnd why = TermEnd.of(termination);
+      EndReason why = EndReason.of(termination);
       Optional<PendingMove> pending = move;
       if (pending.isPresent() && why.end(choice.get()).hasMoved()) {
         pending.get().succeeded().thenAccept(active -> end(active ? why.followingMove() : why));
@@ -139,7 +139,7 @@ public final class Term {
         end(why);
       }
     } catch (Error e) {
-      end(TermEnd.UNEXPLAINED);
+      end(EndReason.UNEXPLAINED);
       throw e;
     }
   }
@@ -154,13 +154,13 @@ public final class Term {
           held.lost().thenRun(ending::stopServing);
           held.lost()
               .thenRun(
-                  () -> timer.completeAfter(FOR_A_REASON, held.explained(), TermEnd.LEASE_LOST));
+                  () -> timer.completeAfter(FOR_A_REASON, held.explained(), EndReason.LEASE_LOST));
           held.explained().thenAccept(this::end);
         });
   }
 
   /** Leads until the term has ended and its resources are released. */
-  public TermEnd serve(LeaderListener listener, LateRuns lateRuns) {
+  public EndReason serve(LeaderListener listener, LateRuns lateRuns) {
     if (lease.isPresent() && !isOver()) {
       Daemons.start("leader-check", this::confirmWhileIdle);
     }
@@ -182,7 +182,7 @@ public final class Term {
         version = registrar.registry().version();
       }
     } catch (RuntimeException | Error e) {
-      end(TermEnd.fault("as an idle leader was confirmed", e));
+      end(EndReason.fault("as an idle leader was confirmed", e));
     }
   }
 

@@ -33,17 +33,17 @@ final class TermListeners {
         threads.add(thread);
       }
     } catch (OutOfMemoryError noThread) { // those that have started must still be stopped
-      term.end(TermEnd.fault("in the elector", noThread));
+      term.end(EndReason.fault("in the elector", noThread));
     }
   }
 
   /** Stops all listeners in parallel and waits. Returns the first fault, or else {@code why}. */
-  TermEnd stop(TermEnd why, Duration limit) {
+  EndReason stop(EndReason why, Duration limit) {
     AfterLostLead now = choice.get();
     boolean standsBy =
         term.canBeHandedOver() && now == AfterLostLead.STANDBY && why.standsByAgain(now);
     var verdicts = threads.stream().map(thread -> thread.stop(limit, standsBy)).toList();
-    List<TermEnd> faults = verdicts.stream().flatMap(verdict -> verdict.join().stream()).toList();
+    List<EndReason> faults = verdicts.stream().flatMap(verdict -> verdict.join().stream()).toList();
     if (!faults.isEmpty()) {
       return faults.get(0);
     }

@@ -68,16 +68,16 @@ public final class BareTerm implements AutoCloseable {
           }
         };
     var lease =
-        new ElectionLease(won, within -> Optional.empty(), Duration.ZERO, new PauseDetector(0));
+        new LeaseKeeper(won, within -> Optional.empty(), Duration.ZERO, new PauseDetector(0));
     term = termWith(Optional.of(lease));
   }
 
-  Term termWith(Optional<ElectionLease> lease) {
+  Term termWith(Optional<LeaseKeeper> lease) {
     var standing = new StandingCell(new Standing.Rules(LONG, true));
     return new Term(registrar, standing.reporter(), lease, () -> AfterLostLead.STANDBY);
   }
 
-  Future<TermEnd> serve(LeaderListener listener) {
+  Future<EndReason> serve(LeaderListener listener) {
     var end = new FutureTask<>(() -> term.serve(listener, new LateRuns(LateRuns.LIMIT)));
     Daemons.start("serving", end);
     return end;
@@ -89,7 +89,7 @@ public final class BareTerm implements AutoCloseable {
 
   @Override
   public void close() {
-    term.end(TermEnd.CLOSED);
+    term.end(EndReason.CLOSED);
     registrar.close();
   }
 }

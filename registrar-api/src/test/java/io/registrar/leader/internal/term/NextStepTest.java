@@ -6,7 +6,7 @@ import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderEnd.Reason;
 import io.registrar.leader.internal.term.NextStep.Action;
 import io.registrar.leader.internal.term.NextStep.Displaced;
-import io.registrar.leader.internal.term.TermEnd.Remedy;
+import io.registrar.leader.internal.term.EndReason.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +66,7 @@ class NextStepTest {
 
     NextStep next =
         NextStep.after(
-            new TermEnd(Reason.LOST_LEAD, "it has ended", remedy, Optional.empty()),
+            new EndReason(Reason.LOST_LEAD, "it has ended", remedy, Optional.empty()),
             choice,
             () -> {
               looks.incrementAndGet();

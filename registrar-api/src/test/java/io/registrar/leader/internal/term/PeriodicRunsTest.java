@@ -45,7 +45,7 @@ class PeriodicRunsTest {
     bare.leaseHasEnded =
         () -> {
           if (lease == Lease.HOLDS_AS_THE_TERM_ENDS || checks.incrementAndGet() > 1) {
-            bare.term.end(TermEnd.LEASE_LOST);
+            bare.term.end(EndReason.LEASE_LOST);
           }
           return switch (lease) {
             case LAPSED -> true;
@@ -86,7 +86,7 @@ class PeriodicRunsTest {
 
   @Test
   void noRunBeginsOnTheEmbeddersOwnThreadOnceTheTermEnds() throws Exception {
-    bare.term.end(TermEnd.HANDED_OVER);
+    bare.term.end(EndReason.HANDED_OVER);
     Daemons.start("embedder", new FutureTask<>(() -> runTask(bare.registrar)));
     assertThat(first.get()).isEqualTo("the end");
   }

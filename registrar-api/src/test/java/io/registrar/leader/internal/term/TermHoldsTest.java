@@ -27,20 +27,20 @@ class TermHoldsTest {
   void eachHoldCountsOnce(int count) {
     hold().close();
     List<Watch> holds = Stream.generate(this::hold).limit(count).toList();
-    term.endWhenReleased(TermEnd.HANDED_OVER);
+    term.endWhenReleased(EndReason.HANDED_OVER);
     assertThat(term.ending.hold()).isEmpty();
     for (Watch hold : holds) {
       assertThat(term.isOver()).isFalse();
       hold.close();
       hold.close();
     }
-    assertThat(term.ending.over).isCompletedWithValue(TermEnd.HANDED_OVER);
+    assertThat(term.ending.over).isCompletedWithValue(EndReason.HANDED_OVER);
   }
 
   @Test
   void aLostLeadGrantsNoHoldAndWaitsForNone() {
     hold();
-    term.end(TermEnd.LEASE_LOST);
+    term.end(EndReason.LEASE_LOST);
     assertThat(term.ending.hold()).isEmpty();
     assertThat(term.ending.awaitHolds()).isCompletedWithValue(true);
     assertThat(TopPackage.access().behind(bare.registrar).isEnding()).isTrue();
@@ -50,7 +50,7 @@ class TermHoldsTest {
   void aSuccessorIsNamedOnlyWhileTheTermLasts() {
     List<Boolean> wasOver = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      term.endAfter(() -> wasOver.add(term.isOver()), TermEnd.SLOW_DISK);
+      term.endAfter(() -> wasOver.add(term.isOver()), EndReason.SLOW_DISK);
     }
     assertThat(wasOver).containsExactly(false);
   }

@@ -72,14 +72,14 @@ class TermWorkTest {
   @ParameterizedTest
   @EnumSource
   void theLeaseIsGivenBackLast(Work work) throws Exception {
-    Future<TermEnd> end = bare.serve(LeaderListener.all(first -> {}, doing(work), last -> {}));
+    Future<EndReason> end = bare.serve(LeaderListener.all(first -> {}, doing(work), last -> {}));
     started.get();
-    bare.term.end(TermEnd.HANDED_OVER);
+    bare.term.end(EndReason.HANDED_OVER);
     working.get();
 
     assertThat(bare.resigned).failsWithin(A_WHILE);
     release();
-    assertThat(end.get()).isEqualTo(TermEnd.HANDED_OVER);
+    assertThat(end.get()).isEqualTo(EndReason.HANDED_OVER);
     assertThat(bare.resigned).isDone();
     assertThatThrownBy(() -> bare.registrar.applyAndWait(edit -> true))
         .isInstanceOf(RegistrarEndedException.class);
@@ -88,16 +88,16 @@ class TermWorkTest {
   @Test
   void aListenerThatIsListedTwiceLeadsOnce() throws Exception {
     var twice = new RecordingMaster();
-    Future<TermEnd> end = bare.serve(LeaderListener.all(twice, LeaderListener.all(twice)));
+    Future<EndReason> end = bare.serve(LeaderListener.all(twice, LeaderListener.all(twice)));
     twice.awaitLead();
-    bare.term.end(TermEnd.HANDED_OVER);
+    bare.term.end(EndReason.HANDED_OVER);
     end.get();
     assertThat(twice.told).containsExactly("start", "stop");
   }
 
   @Test
   void aTermThatIsOverStartsNoListener() throws Exception {
-    bare.term.end(TermEnd.LEASE_LOST);
+    bare.term.end(EndReason.LEASE_LOST);
     bare.serve(registrar -> started.complete(true)).get();
     assertThat(started).isNotDone();
     assertThat(bare.resigned).isDone();
@@ -138,7 +138,7 @@ class TermWorkTest {
         new LeaderListener() {
           @Override
           public void startLeading(Registrar registrar) {
-            bare.term.end(TermEnd.HANDED_OVER);
+            bare.term.end(EndReason.HANDED_OVER);
             while (!Thread.currentThread().isInterrupted()) {
               LockSupport.park();
             }
@@ -155,10 +155,10 @@ class TermWorkTest {
   @Test
   void aListenerThatFailsToStopEndsTheMaster() throws Exception {
     released.completeExceptionally(new IllegalStateException("it works on"));
-    Future<TermEnd> end = bare.serve(doing(Work.STOP_LEADING));
+    Future<EndReason> end = bare.serve(doing(Work.STOP_LEADING));
     started.get();
-    bare.term.end(TermEnd.HANDED_OVER);
-    assertThat(end.get().remedy()).isEqualTo(TermEnd.Remedy.NEW_PROCESS);
+    bare.term.end(EndReason.HANDED_OVER);
+    assertThat(end.get().remedy()).isEqualTo(EndReason.Remedy.NEW_PROCESS);
     assertThat(end.get().explanation()).contains("it works on");
   }
 
@@ -172,18 +172,18 @@ class TermWorkTest {
     "TASK,          true,  STANDBY, false, NEW_PROCESS"
   })
   void onlyTheTaskOfAMasterThatStandsByMayBeLate(
-      Work work, boolean elected, AfterLostLead choice, boolean handsOver, TermEnd.Remedy remedy)
+      Work work, boolean elected, AfterLostLead choice, boolean handsOver, EndReason.Remedy remedy)
       throws Exception {
     Term term = elected ? bare.term : bare.termWith(Optional.empty());
     var late = new LateRuns(LateRuns.LIMIT);
     var listeners = new TermListeners(doing(work), term, () -> choice, late);
     listeners.start();
     started.get();
-    TermEnd why = handsOver ? TermEnd.HANDED_OVER : TermEnd.CLOSED;
+    EndReason why = handsOver ? EndReason.HANDED_OVER : EndReason.CLOSED;
     term.end(why);
 
     assertThat(listeners.stop(why, Duration.ZERO).remedy()).isEqualTo(remedy);
-    assertThat(late.trouble().isPresent()).isEqualTo(remedy == TermEnd.Remedy.STAND_BY);
+    assertThat(late.trouble().isPresent()).isEqualTo(remedy == EndReason.Remedy.STAND_BY);
     assertThat(late.overdue()).isEmpty();
     release();
     await().pollInterval(Duration.ofMillis(1)).atMost(LONG).until(() -> late.trouble().isEmpty());

@@ -22,8 +22,8 @@ class WordlessCauseTest {
   @Test
   void fromAStorageOrItsElection() {
     var wordless = new UnsupportedOperationException();
-    assertThat(TermEnd.notOpened(wordless).explanation()).endsWith("UnsupportedOperationException");
-    assertThat(TermEnd.notElected(wordless).explanation())
+    assertThat(EndReason.notOpened(wordless).explanation()).endsWith("UnsupportedOperationException");
+    assertThat(EndReason.notElected(wordless).explanation())
         .endsWith("UnsupportedOperationException");
   }
 

@@ -54,7 +54,7 @@ class AccessMatrixTest {
   }
 
   @Test
-  @Order(Integer.MAX_VALUE) // last, since its administrator asks for a hand-over
+  @Order(Integer.MAX_VALUE) // last, since its administrator asks for a handover
   void accessMatchesTheOpenApiDocument() throws Exception {
     List<String> wrong = new ArrayList<>();
     assertThat(DescribedRoute.all()).hasSizeGreaterThan(50);

@@ -6,7 +6,7 @@ import io.registrar.campaign.check.Violation;
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Conversation;
 import io.registrar.campaign.cluster.Master;
-import io.registrar.campaign.cluster.TermEnd;
+import io.registrar.campaign.cluster.EndReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class Vigil {
   private final Delays delays;
   private final Schedule schedule;
   private final Master leader;
-  private final CompletableFuture<TermEnd> end;
+  private final CompletableFuture<EndReason> end;
   private final List<Conversation> sound;
   private final List<String> processes;
   private final boolean needsAll;
@@ -90,7 +90,7 @@ final class Vigil {
         + " ms";
   }
 
-  private Verdict judge(TermEnd how) {
+  private Verdict judge(EndReason how) {
     if (how.isHandOver()) {
       return Verdict.HANDED_OVER;
     }

@@ -148,7 +148,7 @@ class CrashFailoverTest {
     earlier.await(" at http://");
     ChildMaster watcher = watcher();
 
-    // The watcher deposes, whoever then wins. A hand-over leaves the lead with 1.0.0.
+    // The watcher deposes, whoever then wins. A handover leaves the lead with 1.0.0.
     first.kill();
     Deadline.after(BEFORE_THE_LEASE).await("one leads", () -> writes(earlier) || writes(watcher));
     watcher.shutDown();

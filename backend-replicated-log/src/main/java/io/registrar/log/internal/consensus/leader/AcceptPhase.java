@@ -8,7 +8,7 @@ import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.model.Vote;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.state.VoteCounter;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Member;
@@ -309,7 +309,7 @@ public final class AcceptPhase extends CoordinatorPhase {
     proposals.drop(confirm);
     rounds.remove(confirm.request().number());
     if (context.log.rules().epoch() == confirm.epoch()) {
-      context.deliveries.addAtOnce(new Delivery.Confirmed(confirm.request(), confirm.epoch()));
+      context.deliveries.addAtOnce(new ReplicaEvent.Confirmed(confirm.request(), confirm.epoch()));
     } else {
       context.refuse(confirm.request(), RequestResult.Reason.FENCED);
     }

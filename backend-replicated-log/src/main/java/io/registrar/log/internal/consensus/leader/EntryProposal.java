@@ -4,7 +4,7 @@ import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.state.ChosenLog;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -45,8 +45,8 @@ public final class EntryProposal extends PendingProposal {
   }
 
   @Override
-  void chosen(Delivery.Chosen chosen, ReplicaContext context) {
-    if (chosen.effect() == Delivery.Effect.TAKEN) {
+  void chosen(ReplicaEvent.Chosen chosen, ReplicaContext context) {
+    if (chosen.effect() == ReplicaEvent.Effect.TAKEN) {
       context.settle(input.request(), new RequestResult.Taken(chosen.position()));
     } else {
       context.refuse(input.request(), RequestResult.Reason.NO_EFFECT);

@@ -4,7 +4,7 @@ import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.state.ChosenLog;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -34,11 +34,11 @@ public final class EpochProposal extends PendingProposal {
   }
 
   @Override
-  void chosen(Delivery.Chosen chosen, ReplicaContext context) {
+  void chosen(ReplicaEvent.Chosen chosen, ReplicaContext context) {
     Content.BeginEpoch begun = (Content.BeginEpoch) chosen.entry().content();
-    if (chosen.effect() == Delivery.Effect.TAKEN) {
+    if (chosen.effect() == ReplicaEvent.Effect.TAKEN) {
       context.deliveries.addAtOnce(
-          new Delivery.Acquired(input.request(), begun.number(), chosen.position()));
+          new ReplicaEvent.Acquired(input.request(), begun.number(), chosen.position()));
     } else {
       context.refuse(input.request(), RequestResult.Reason.FENCED);
     }

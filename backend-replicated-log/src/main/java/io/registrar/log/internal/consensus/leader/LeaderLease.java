@@ -2,7 +2,7 @@ package io.registrar.log.internal.consensus.leader;
 
 import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.RequestId;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class LeaderLease {
       elected = proposals.campaign();
       everHeld = true;
       elected.ifPresent(
-          request -> context.deliveries.addAtOnce(new Delivery.Elected(request, ballot)));
+          request -> context.deliveries.addAtOnce(new ReplicaEvent.Elected(request, ballot)));
     }
   }
 
@@ -69,7 +69,7 @@ public final class LeaderLease {
   public void end() {
     until = 0;
     if (elected.isPresent()) {
-      context.deliveries.addAtOnce(new Delivery.LeaseEnded(elected.get()));
+      context.deliveries.addAtOnce(new ReplicaEvent.LeaseEnded(elected.get()));
       elected = Optional.empty();
       proposals.endCampaign();
     }

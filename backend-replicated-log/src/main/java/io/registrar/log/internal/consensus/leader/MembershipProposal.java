@@ -4,7 +4,7 @@ import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.state.ChosenLog;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Membership;
@@ -79,9 +79,9 @@ public final class MembershipProposal extends PendingProposal {
   }
 
   @Override
-  void chosen(Delivery.Chosen chosen, ReplicaContext context) {
+  void chosen(ReplicaEvent.Chosen chosen, ReplicaContext context) {
     RequestResult result =
-        chosen.effect() == Delivery.Effect.TAKEN
+        chosen.effect() == ReplicaEvent.Effect.TAKEN
             ? new RequestResult.Taken(chosen.position())
             : new RequestResult.Refused(RequestResult.Reason.NO_EFFECT);
     request.ifPresent(asked -> context.settle(asked, result));

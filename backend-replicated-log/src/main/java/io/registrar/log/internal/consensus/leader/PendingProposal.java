@@ -5,7 +5,7 @@ import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.state.ChosenLog;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Position;
@@ -46,7 +46,7 @@ public abstract class PendingProposal {
   abstract Decision decide(ChosenLog log, Position position, Barrier barrier);
 
   /** Called when this proposal's entry is chosen. */
-  abstract void chosen(Delivery.Chosen chosen, ReplicaContext context);
+  abstract void chosen(ReplicaEvent.Chosen chosen, ReplicaContext context);
 
   /** Why it can no longer take effect, if that is certain. Called only when not in flight. */
   abstract Optional<RequestResult.Reason> obsolete(EntryRules rules);
@@ -83,7 +83,7 @@ public abstract class PendingProposal {
   }
 
   /** Observes a chosen entry, and returns whether it is this proposal's. */
-  final boolean observe(Delivery.Chosen chosen) {
+  final boolean observe(ReplicaEvent.Chosen chosen) {
     Optional<InFlight> here = inFlight.filter(at -> at.position().equals(chosen.position()));
     if (here.isEmpty()) {
       return false;

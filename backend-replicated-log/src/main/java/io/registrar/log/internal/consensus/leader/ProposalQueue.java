@@ -3,8 +3,8 @@ package io.registrar.log.internal.consensus.leader;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Bounds;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * The local requests that need this replica to be the coordinator (Paxos leader).
  *
  * <ol>
- *   <li>At most {@link Bounds#pending} requests wait; further ones are refused.
+ *   <li>At most {@link ReplicaLimits#pending} requests wait; further ones are refused.
  *   <li>Proposals are made in arrival order.
  * </ol>
  */
@@ -145,8 +145,8 @@ public final class ProposalQueue {
   }
 
   /** Completes the requests that the learned entries decide. */
-  void observe(List<Delivery.Chosen> learned) {
-    for (Delivery.Chosen chosen : learned) {
+  void observe(List<ReplicaEvent.Chosen> learned) {
+    for (ReplicaEvent.Chosen chosen : learned) {
       for (PendingProposal proposal : List.copyOf(queue)) {
         if (proposal.observe(chosen)) {
           queue.remove(proposal);

@@ -5,7 +5,7 @@ import io.registrar.log.internal.consensus.message.Message;
 import io.registrar.log.internal.consensus.replication.Learner;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.state.VoteCounter;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Membership;
@@ -184,7 +184,7 @@ public final class QuorumReads {
   private void finish(Round open) {
     for (RequestId request : open.requests) {
       if (waiting.remove(request)) {
-        context.deliveries.addAtOnce(new Delivery.Readable(request, context.log.chosen()));
+        context.deliveries.addAtOnce(new ReplicaEvent.Readable(request, context.log.chosen()));
       }
     }
   }

@@ -7,7 +7,7 @@ import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.replication.Acceptor;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.Incarnation;
@@ -239,7 +239,7 @@ public final class Bootstrap {
     if (shown.attempt() > mine.attempt()) {
       // The shown record has begun, so this incarnation once held it. That we now hold a lower
       // attempt can only mean that our disk was rolled back.
-      context.requestReset(Delivery.ResetRequired.Cause.ROLLED_BACK);
+      context.requestReset(ReplicaEvent.ResetRequired.Cause.ROLLED_BACK);
       return;
     }
     boolean cannotBegin = founderLeft || mine.membership().names(e.from());

@@ -3,9 +3,9 @@ package io.registrar.log.internal.consensus.membership;
 import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.Message;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Disks;
-import io.registrar.log.internal.consensus.step.Disks.Finding;
-import io.registrar.log.internal.consensus.step.Disks.Loss;
+import io.registrar.log.internal.consensus.step.VoterDisks;
+import io.registrar.log.internal.consensus.step.VoterDisks.Finding;
+import io.registrar.log.internal.consensus.step.VoterDisks.Loss;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
@@ -94,12 +94,12 @@ public final class DiskCensus {
     }
   }
 
-  public Disks disks() {
+  public VoterDisks disks() {
     boolean lasts = context.now() - suspectedSince >= (long) PATIENCE * context.timing().silence();
     Optional<Loss> loss = lasts ? suspected : Optional.empty();
     return newest == null
-        ? new Disks(List.of(), List.of(), loss)
-        : new Disks(kept(newest), renewed(newest), loss);
+        ? new VoterDisks(List.of(), List.of(), loss)
+        : new VoterDisks(kept(newest), renewed(newest), loss);
   }
 
   private void note(Membership membership) {

@@ -4,7 +4,7 @@ import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.Message;
 import io.registrar.log.internal.consensus.replication.Acceptor;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Phase;
@@ -93,7 +93,7 @@ public final class LeaderIdentityCheck {
   private void claim(Member joining, Member holder) {
     Claim claim = claims.get(joining);
     if (claim != null && claim.answered) {
-      context.notice(Delivery.Notice.DUPLICATE_ID, joining.id());
+      context.notice(ReplicaEvent.Notice.DUPLICATE_ID, joining.id());
       context.send(joining, new Message.NotAdmitted(joining, claim.holder));
     }
     boolean fresh = claim == null || claim.answered || !claim.holder.equals(holder);

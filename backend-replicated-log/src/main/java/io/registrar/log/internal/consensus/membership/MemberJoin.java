@@ -7,7 +7,7 @@ import io.registrar.log.internal.consensus.model.BootstrapRecord;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.replication.Acceptor;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.Membership;
@@ -121,7 +121,7 @@ public final class MemberJoin {
       if (context.phase() != Phase.HOLDING) {
         // A membership names an incarnation only after that incarnation has synced a record of the
         // ensemble. We have no such record, so our disk was rolled back.
-        context.requestReset(Delivery.ResetRequired.Cause.ROLLED_BACK);
+        context.requestReset(ReplicaEvent.ResetRequired.Cause.ROLLED_BACK);
       }
     } else if (membership.at(context.self.id()).isPresent() || mayLearnFrom(voter)) {
       join(ensemble);
@@ -160,7 +160,7 @@ public final class MemberJoin {
    * has begun.
    */
   public void onForeign(Message message, Envelope e) {
-    context.notice(Delivery.Notice.FOREIGN, e.from().id());
+    context.notice(ReplicaEvent.Notice.FOREIGN, e.from().id());
     if (message instanceof Message.Status status
         && status.phase() == Phase.VOTING
         && status.membership().filter(theirs -> theirs.voters().size() > 1).isPresent()) {

@@ -6,7 +6,7 @@ import io.registrar.log.internal.consensus.leader.MembershipProposal;
 import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.Message;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
@@ -229,7 +229,7 @@ public final class MemberReplacement {
   }
 
   private void refuse(Member joining, Member answering) {
-    context.notice(Delivery.Notice.DUPLICATE_ID, joining.id());
+    context.notice(ReplicaEvent.Notice.DUPLICATE_ID, joining.id());
     context.send(joining, new Message.NotAdmitted(joining, answering));
   }
 

@@ -4,7 +4,7 @@ import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.Message;
 import io.registrar.log.internal.consensus.state.PendingCuts;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Bounds;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.paxos.Footing;
@@ -32,7 +32,7 @@ import java.util.TreeSet;
  *       has been silent for {@link Timing#feedSilence}.
  *   <li>It waits only until the next snapshot is complete, so that no peer can fill this disk. The
  *       peer then begins again from that snapshot. Small snapshots may come too often for any peer
- *       to fetch one, so it also waits for half of {@link Bounds#unsyncedBytes}.
+ *       to fetch one, so it also waits for half of {@link ReplicaLimits#unsyncedBytes}.
  * </ol>
  */
 public final class CatchUpSender {

@@ -4,7 +4,7 @@ import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.model.ProposalTag;
 import io.registrar.log.internal.consensus.state.EntryRules;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.Position;
 import java.util.Optional;
@@ -39,15 +39,15 @@ public final class SnapshotStaging {
   }
 
   /** Takes the entry at {@link #next}. */
-  public Delivery.Chosen add(Entry entry) {
-    Delivery.Effect effect = rules.apply(next, entry.content());
+  public ReplicaEvent.Chosen add(Entry entry) {
+    ReplicaEvent.Effect effect = rules.apply(next, entry.content());
     cutSeen =
         cutSeen
             || next.equals(footing.through())
                 && entry.content() instanceof Content.Cut cut
                 && cut.base().equals(footing.base());
     tag = Optional.of(entry.tag());
-    Delivery.Chosen taken = new Delivery.Chosen(next, entry, effect);
+    ReplicaEvent.Chosen taken = new ReplicaEvent.Chosen(next, entry, effect);
     next = next.next();
     return taken;
   }

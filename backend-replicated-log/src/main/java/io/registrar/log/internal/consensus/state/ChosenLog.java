@@ -5,7 +5,7 @@ import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.model.ProposalTag;
 import io.registrar.log.internal.consensus.model.Vote;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.Membership;
@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class ChosenLog {
   public final PendingCuts cuts;
   private final Journal journal;
-  private final AwaitingSync<Delivery> deliveries;
+  private final AwaitingSync<ReplicaEvent> deliveries;
   // Apart from the other deliveries, which would wait behind a truncation for its sync.
-  private final AwaitingSync<Delivery> truncations;
+  private final AwaitingSync<ReplicaEvent> truncations;
 
   /** The entries learned or staged since {@link #takeLearned}. They decide waiting proposals. */
-  private final List<Delivery.Chosen> learned = new ArrayList<>();
+  private final List<ReplicaEvent.Chosen> learned = new ArrayList<>();
 
   /** Null until the replica has a log. */
   private @Nullable Footing footing;
@@ -54,7 +54,7 @@ public final class ChosenLog {
   /** Whether a record in the journal states or implies {@link #chosen}. It need not be synced. */
   private boolean chosenIsWritten = true;
 
-  ChosenLog(Journal journal, AwaitingSync<Delivery> deliveries) {
+  ChosenLog(Journal journal, AwaitingSync<ReplicaEvent> deliveries) {
     this.journal = journal;
     this.cuts = new PendingCuts(journal);
     this.deliveries = deliveries;
@@ -72,7 +72,7 @@ public final class ChosenLog {
     cuts.clear();
     chosenIsWritten = true;
     truncations.clear();
-    deliveries.add(new Delivery.Replay(newFooting, through));
+    deliveries.add(new ReplicaEvent.Replay(newFooting, through));
   }
 
   /** Restores the vote accepted after {@link #chosen}. */
@@ -159,24 +159,24 @@ public final class ChosenLog {
     chosen = next();
     tag = Optional.of(entry.tag());
     accepted = Optional.empty();
-    Delivery.Effect effect = rules().apply(chosen, entry.content());
+    ReplicaEvent.Effect effect = rules().apply(chosen, entry.content());
     cuts.learned(entry);
-    if (effect == Delivery.Effect.TAKEN && entry.content() instanceof Content.Cut it) {
+    if (effect == ReplicaEvent.Effect.TAKEN && entry.content() instanceof Content.Cut it) {
       cuts.add(new Footing(it.base(), chosen));
     }
-    Delivery.Chosen delivery = new Delivery.Chosen(chosen, entry, effect);
+    ReplicaEvent.Chosen delivery = new ReplicaEvent.Chosen(chosen, entry, effect);
     learned.add(delivery);
     deliveries.addAtOnce(delivery);
   }
 
   /** Notes an entry of a snapshot that is being fetched, which is not part of the log yet. */
-  public void noteStaged(Delivery.Chosen staged) {
+  public void noteStaged(ReplicaEvent.Chosen staged) {
     learned.add(staged);
   }
 
   /** Removes and returns the entries learned since the last call. */
-  public List<Delivery.Chosen> takeLearned() {
-    List<Delivery.Chosen> taken = List.copyOf(learned);
+  public List<ReplicaEvent.Chosen> takeLearned() {
+    List<ReplicaEvent.Chosen> taken = List.copyOf(learned);
     learned.clear();
     return taken;
   }
@@ -185,7 +185,7 @@ public final class ChosenLog {
     footing = newFooting;
     cuts.applied(newFooting);
     journal.write(new DurableRecord.Truncated(newFooting));
-    truncations.add(new Delivery.Truncated(newFooting));
+    truncations.add(new ReplicaEvent.Truncated(newFooting));
   }
 
   /** Delivers the truncations whose records are synced. */

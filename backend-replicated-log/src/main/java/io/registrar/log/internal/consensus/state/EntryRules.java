@@ -1,7 +1,7 @@
 package io.registrar.log.internal.consensus.state;
 
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
@@ -52,7 +52,7 @@ public final class EntryRules {
   }
 
   /** Applies the next entry, and returns whether it took effect. */
-  public Delivery.Effect apply(Position position, Content content) {
+  public ReplicaEvent.Effect apply(Position position, Content content) {
     boolean taken;
     if (content instanceof Content.BeginEpoch it) {
       taken = beginEpoch(it);
@@ -67,7 +67,7 @@ public final class EntryRules {
     } else {
       taken = true;
     }
-    return taken ? Delivery.Effect.TAKEN : Delivery.Effect.NOTHING;
+    return taken ? ReplicaEvent.Effect.TAKEN : ReplicaEvent.Effect.NOTHING;
   }
 
   private boolean beginEpoch(Content.BeginEpoch it) {

@@ -7,7 +7,7 @@ import io.registrar.log.internal.consensus.model.DurableProgress;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.ProposalTag;
 import io.registrar.log.internal.consensus.model.Start;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RandomSource;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.consensus.step.RequestId;
@@ -33,7 +33,7 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   private Start start;
 
   public final Journal journal;
-  public final AwaitingSync<Delivery> deliveries;
+  public final AwaitingSync<ReplicaEvent> deliveries;
   public final Outbox outbox;
   public final ChosenLog log;
   public final ObservedProgress observations = new ObservedProgress();
@@ -124,12 +124,12 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
     outbox.sendAhead(to, message);
   }
 
-  public void notice(Delivery.Notice notice, MemberId about) {
-    deliveries.addAtOnce(new Delivery.Noticed(notice, about));
+  public void notice(ReplicaEvent.Notice notice, MemberId about) {
+    deliveries.addAtOnce(new ReplicaEvent.Noticed(notice, about));
   }
 
   public void settle(RequestId request, RequestResult result) {
-    deliveries.addAtOnce(new Delivery.Settled(request, result));
+    deliveries.addAtOnce(new ReplicaEvent.Settled(request, result));
   }
 
   public void refuse(RequestId request, RequestResult.Reason reason) {
@@ -140,14 +140,14 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   public void stop(StopReason reason) {
     if (phase != Phase.STOPPED) {
       journal.write(new DurableRecord.Retired(reason));
-      quit(() -> deliveries.add(new Delivery.Stopped(reason)));
+      quit(() -> deliveries.add(new ReplicaEvent.Stopped(reason)));
     }
   }
 
   /** Ends this incarnation; the runtime must set its store aside. */
-  public void requestReset(Delivery.ResetRequired.Cause cause) {
+  public void requestReset(ReplicaEvent.ResetRequired.Cause cause) {
     if (phase != Phase.STOPPED) {
-      quit(() -> deliveries.addAtOnce(new Delivery.ResetRequired(cause, ensemble)));
+      quit(() -> deliveries.addAtOnce(new ReplicaEvent.ResetRequired(cause, ensemble)));
     }
   }
 

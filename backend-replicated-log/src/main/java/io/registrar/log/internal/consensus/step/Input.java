@@ -54,7 +54,7 @@ public sealed interface Input {
 
   /**
    * Takes over as coordinator immediately and begins an epoch. Answered by {@link
-   * Delivery.Acquired} or {@link Delivery.Settled}.
+   * ReplicaEvent.Acquired} or {@link ReplicaEvent.Settled}.
    *
    * @param owner of the session, at most {@value Content#MAX_OWNER_BYTES} bytes
    * @param floor an exclusive lower bound for the new epoch
@@ -62,30 +62,30 @@ public sealed interface Input {
   record Acquire(RequestId request, Bytes owner, long floor) implements Input {}
 
   /**
-   * Proposes an entry, after those already waiting. Answered by {@link Delivery.Settled}; until
+   * Proposes an entry, after those already waiting. Answered by {@link ReplicaEvent.Settled}; until
    * then its outcome is unknown.
    */
   record Propose(RequestId request, Content.OfApplication content) implements Input {}
 
   /**
    * Asks whether the session of this epoch is still the latest. Answered by {@link
-   * Delivery.Confirmed} or {@link Delivery.Settled}.
+   * ReplicaEvent.Confirmed} or {@link ReplicaEvent.Settled}.
    */
   record Confirm(RequestId request, long epoch) implements Input {}
 
   /**
    * Requests a position that covers everything chosen before the call. Non-voters may read too.
-   * Answered by {@link Delivery.Readable}.
+   * Answered by {@link ReplicaEvent.Readable}.
    */
   record Read(RequestId request) implements Input {}
 
-  /** Stands for election: waits for the lease. Answered by {@link Delivery.Elected}. */
+  /** Stands for election: waits for the lease. Answered by {@link ReplicaEvent.Elected}. */
   record Campaign(RequestId request) implements Input {}
 
   /** Gives up the lease or the campaign: others may be elected at once. */
   record Resign() implements Input {}
 
-  /** An operator changes the voters. Answered by {@link Delivery.Settled}. */
+  /** An operator changes the voters. Answered by {@link ReplicaEvent.Settled}. */
   record Reconfigure(RequestId request, Change change) implements Input {}
 
   /**

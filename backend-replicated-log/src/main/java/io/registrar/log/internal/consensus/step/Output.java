@@ -19,8 +19,8 @@ import java.util.List;
  *   <li>{@code send} may go at once: the core has held back every message until all records that it
  *       depends on were reported as synced.
  *   <li>{@code load} may be answered at once, or later, or never.
- *   <li>{@code deliver} is for the application, in order. {@link Delivery.Replay} and {@link
- *       Delivery.Truncated} have been held back until their records were synced.
+ *   <li>{@code deliver} is for the application, in order. {@link ReplicaEvent.Replay} and {@link
+ *       ReplicaEvent.Truncated} have been held back until their records were synced.
  * </ol>
  *
  * @param sequence of the last record so far that needs a sync. If it has not grown, {@code persist}
@@ -31,7 +31,7 @@ public record Output(
     List<DurableRecord> persist,
     List<Outgoing> send,
     List<Load> load,
-    List<Delivery> deliver) {
+    List<ReplicaEvent> deliver) {
   public Output {
     persist = List.copyOf(persist);
     send = List.copyOf(send);

@@ -25,7 +25,7 @@ public record ReplicaConfig(
     MemberId self,
     SortedSet<MemberId> members,
     Timing timing,
-    Bounds bounds,
+    ReplicaLimits bounds,
     ProtocolVersion version) {
   /** Rejects a member set that is too large or omits this replica. */
   public ReplicaConfig {
@@ -45,7 +45,7 @@ public record ReplicaConfig(
 
   /** The defaults for a replica among these members. */
   public static ReplicaConfig of(MemberId self, SortedSet<MemberId> members) {
-    return new ReplicaConfig(self, members, Timing.DEFAULT, Bounds.DEFAULT, ProtocolVersion.NEWEST);
+    return new ReplicaConfig(self, members, Timing.DEFAULT, ReplicaLimits.DEFAULT, ProtocolVersion.NEWEST);
   }
 
   /**

@@ -22,9 +22,9 @@ public sealed interface RequestResult {
     FENCED,
     /** The epoch is current, but the version that it follows is not. */
     STALE_VERSION,
-    /** As many requests as {@link Bounds#pending} allows are waiting. */
+    /** As many requests as {@link ReplicaLimits#pending} allows are waiting. */
     BUSY,
-    /** The entry is larger than {@link Bounds#entryBytes}. */
+    /** The entry is larger than {@link ReplicaLimits#entryBytes}. */
     TOO_LARGE,
     /** This replica does not vote, so it cannot coordinate. */
     NOT_A_VOTER,

@@ -8,7 +8,7 @@ import io.registrar.log.internal.consensus.model.ProposalTag;
 import io.registrar.log.internal.consensus.model.Start;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.consensus.step.RequestId;
@@ -95,8 +95,8 @@ class ProposalQueueTest {
     }
 
     assertThat(context.deliveries.release())
-        .filteredOn(Delivery.Settled.class::isInstance)
-        .map(settled -> nameOf(((Delivery.Settled) settled).result()))
+        .filteredOn(ReplicaEvent.Settled.class::isInstance)
+        .map(settled -> nameOf(((ReplicaEvent.Settled) settled).result()))
         .isEqualTo(result == null ? List.of() : List.of(result));
     assertThat(queue.claim().isPresent()).as("it may still be proposed").isEqualTo(result == null);
   }

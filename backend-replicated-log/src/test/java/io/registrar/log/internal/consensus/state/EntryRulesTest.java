@@ -1,11 +1,11 @@
 package io.registrar.log.internal.consensus.state;
 
-import static io.registrar.log.internal.consensus.step.Delivery.Effect.NOTHING;
-import static io.registrar.log.internal.consensus.step.Delivery.Effect.TAKEN;
+import static io.registrar.log.internal.consensus.step.ReplicaEvent.Effect.NOTHING;
+import static io.registrar.log.internal.consensus.step.ReplicaEvent.Effect.TAKEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Incarnation;
@@ -28,7 +28,7 @@ class EntryRulesTest {
   private final EntryRules rules = new EntryRules(BASE);
   private long at;
 
-  private Delivery.Effect apply(Content content) {
+  private ReplicaEvent.Effect apply(Content content) {
     return rules.apply(new Position(++at), content);
   }
 

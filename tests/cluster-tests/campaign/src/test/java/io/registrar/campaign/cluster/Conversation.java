@@ -152,7 +152,7 @@ public final class Conversation {
   }
 
   /** Of its latest term. */
-  public CompletableFuture<TermEnd> termEnd() {
+  public CompletableFuture<EndReason> termEnd() {
     return terms.end();
   }
 

@@ -1,0 +1,153 @@
+package io.registrar.leveldb;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Map;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.Options;
+
+/**
+ * Loads a private copy of LevelDB's Java port, with {@link JavaEngineFileNames} replacing the class
+ * that names its files. This makes the backend independent of the default locale, which belongs to
+ * the application, and of the application's own use of the port. The copy opens its files through
+ * {@link JavaEngineFiles}.
+ *
+ * <p>It only requires that the classes can be read as resources. This holds for jars, directories,
+ * and the loaders of executable jars and application servers.
+ */
+final class JavaEngineLoader extends ClassLoader {
+  private static final String PORT = "org.iq80.leveldb.";
+  private static final String ORIGINAL = "org/iq80/leveldb/impl/Filename";
+  private static final String REPLACEMENT = pathOf(JavaEngineFileNames.class);
+  private static final Map<String, String> REPLACEMENTS =
+      Map.of(
+          ORIGINAL,
+          REPLACEMENT,
+          "java/io/FileInputStream",
+          pathOf(JavaEngineFiles.Input.class),
+          "java/io/FileOutputStream",
+          pathOf(JavaEngineFiles.Output.class),
+          "java/io/RandomAccessFile",
+          pathOf(JavaEngineFiles.Lockable.class));
+
+  static {
+    registerAsParallelCapable();
+  }
+
+  /** Loaded with the first store that the port opens. */
+  private static final class Loaded {
+    static final Constructor<?> DATABASE = database();
+
+    private static Constructor<?> database() {
+      try {
+        Constructor<?> constructor =
+            new JavaEngineLoader()
+                .loadClass(JavaEngineDatabase.class.getName())
+                .getDeclaredConstructor(Options.class, File.class);
+        constructor.setAccessible(true);
+        return constructor;
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("the classes of LevelDB's Java port are incompatible", e);
+      }
+    }
+  }
+
+  private JavaEngineLoader() {
+    super("leveldb-port", JavaEngineLoader.class.getClassLoader());
+  }
+
+  /** Opens or creates a database; fails as the port does. */
+  static DB open(Options options, File directory) throws IOException {
+    try {
+      return (DB) Loaded.DATABASE.newInstance(options, directory);
+    } catch (InvocationTargetException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      if (e.getCause() instanceof RuntimeException failure) {
+        throw failure;
+      }
+      if (e.getCause() instanceof Error failure) {
+        throw failure;
+      }
+      throw new IllegalStateException(e);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the classes of LevelDB's Java port are incompatible", e);
+    }
+  }
+
+  @Override
+  protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    if (!isPortClass(name)) {
+      return super.loadClass(name, resolve);
+    }
+    synchronized (getClassLoadingLock(name)) {
+      Class<?> loaded = findLoadedClass(name);
+      return loaded == null ? define(name) : loaded;
+    }
+  }
+
+  /** The interfaces in the top-level package are shared with the parent loader. */
+  private static boolean isPortClass(String name) {
+    return name.startsWith(PORT) && name.indexOf('.', PORT.length()) > 0
+        || name.equals(JavaEngineDatabase.class.getName())
+        || name.equals(JavaEngineFileNames.class.getName());
+  }
+
+  private Class<?> define(String name) throws ClassNotFoundException {
+    String path = name.replace('.', '/');
+    try (InputStream found = getResourceAsStream(path + ".class")) {
+      if (found == null) {
+        throw new ClassNotFoundException(
+            name + " cannot be read as a resource; set the option leveldb_engine to native");
+      }
+      byte[] code = found.readAllBytes();
+      boolean names = path.equals(REPLACEMENT) || path.startsWith(ORIGINAL);
+      byte[] linked = names ? code : withReplacement(code);
+      return defineClass(name, linked, 0, linked.length, getClass().getProtectionDomain());
+    } catch (IOException e) {
+      throw new ClassNotFoundException(name, e);
+    }
+  }
+
+  private static String pathOf(Class<?> type) {
+    return type.getName().replace('.', '/');
+  }
+
+  /** Redirects a class's calls to the replacements by rewriting its constant pool. */
+  private static byte[] withReplacement(byte[] code) throws IOException {
+    ByteArrayOutputStream linked = new ByteArrayOutputStream(code.length + REPLACEMENT.length());
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(code));
+        DataOutputStream out = new DataOutputStream(linked)) {
+      out.writeLong(in.readLong()); // magic and version
+      int constants = in.readUnsignedShort();
+      out.writeShort(constants);
+      for (int i = 1; i < constants; i++) {
+        int tag = in.readUnsignedByte();
+        out.writeByte(tag);
+        switch (tag) {
+          case 1 -> {
+            String text = in.readUTF();
+            out.writeUTF(REPLACEMENTS.getOrDefault(text, text));
+          }
+          case 5, 6 -> {
+            out.writeLong(in.readLong());
+            i++; // a long or a double counts twice
+          }
+          case 7, 8, 16, 19, 20 -> out.writeShort(in.readUnsignedShort());
+          case 15 -> out.write(in.readNBytes(3));
+          default -> out.writeInt(in.readInt());
+        }
+      }
+      in.transferTo(out);
+    }
+    return linked.toByteArray();
+  }
+}

@@ -1,0 +1,58 @@
+package io.registrar.log.internal;
+
+import io.registrar.log.internal.port.ClientHandler;
+import io.registrar.log.internal.port.LogClient;
+import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.OfflineLog;
+import io.registrar.log.internal.port.StateMachine;
+import io.registrar.log.internal.runtime.LogFiles;
+import io.registrar.log.internal.runtime.RunningMember;
+import io.registrar.log.internal.runtime.UnusedLog;
+import io.registrar.log.internal.transport.SocketLogClient;
+import io.registrar.log.net.Security;
+import io.registrar.log.node.LogOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+
+/** Opens the implementations of {@link io.registrar.log.internal.port}. */
+public final class LogFactory {
+  private LogFactory() {}
+
+  /**
+   * Opens a member, and applies all stored and newly learned entries to the state machine.
+   *
+   * @param registry the registry's name, which a member without a log compares with its peers'
+   * @param spelling how messages name an option of the storage
+   * @throws IOException if the directory is unwritable or in use, the address is taken, or a file
+   *     has another format; the message says which. Nothing is left open
+   */
+  public static LogMember openMember(
+      LogOptions options,
+      String registry,
+      StateMachine stateMachine,
+      ClientHandler clients,
+      UnaryOperator<String> spelling)
+      throws IOException {
+    return RunningMember.open(options, registry, stateMachine, clients, spelling);
+  }
+
+  /**
+   * Creates a client without connecting.
+   *
+   * @throws IOException if the certificate, key or authority is unusable; the message says why
+   */
+  public static LogClient openClient(Security security) throws IOException {
+    return SocketLogClient.open(security);
+  }
+
+  /** Renames a stopped member's log if it has one member and no commit, so that it can join. */
+  public static void setAsideIfUnused(LogOptions options) throws IOException {
+    UnusedLog.setAside(options);
+  }
+
+  /** The log in a directory, for tools that work while its member is stopped. */
+  public static OfflineLog offline(Path directory) {
+    return new LogFiles(directory);
+  }
+}

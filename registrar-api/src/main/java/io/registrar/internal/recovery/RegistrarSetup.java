@@ -1,0 +1,57 @@
+package io.registrar.internal.recovery;
+
+import io.registrar.RegistrarObserver;
+import io.registrar.RegistrarOptions;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.witness.WitnessDirectory;
+import io.registrar.record.RecordType;
+import io.registrar.watch.internal.LatestRegistry;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/**
+ * The options, and what goes with them inside the library.
+ *
+ * @param newestLevel the highest feature level that this master may lead
+ * @param latest learns of every state that this master reads or commits
+ * @param observer gets the registrar's events, in place of the options' own
+ * @param calls watches the calls of code that is not ours
+ * @param directory where the witness is
+ * @param types those whose records must be readable, and may expire
+ */
+public record RegistrarSetup(
+    RegistrarOptions options,
+    int newestLevel,
+    LatestRegistry latest,
+    RegistrarObserver observer,
+    ForeignCalls calls,
+    WitnessDirectory directory,
+    List<RecordType<?>> types) {
+  public RegistrarSetup(
+      RegistrarOptions options,
+      int newestLevel,
+      LatestRegistry latest,
+      RegistrarObserver observer,
+      ForeignCalls calls,
+      WitnessDirectory directory) {
+    this(options, newestLevel, latest, observer, calls, directory, options.types());
+  }
+
+  /** For a registrar that decodes no record, and whose states nobody else may see. */
+  public RegistrarSetup forRepair() {
+    return new RegistrarSetup(
+        options,
+        newestLevel,
+        new LatestRegistry(),
+        RegistrarObserver.NONE,
+        calls,
+        directory,
+        List.of());
+  }
+
+  /** Runs the decoding of one of an embedder's records. */
+  public Executor decoding() {
+    return task -> calls.run(CallSite.CODEC, task);
+  }
+}

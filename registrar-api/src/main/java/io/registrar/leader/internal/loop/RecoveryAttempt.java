@@ -1,0 +1,91 @@
+package io.registrar.leader.internal.loop;
+
+import io.registrar.RecoveryException;
+import io.registrar.Registrar;
+import io.registrar.internal.follow.FeedFollower;
+import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.recovery.KnownRecords;
+import io.registrar.internal.recovery.RegistrarSetup;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingEvent;
+import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.UnwritableWitnessException;
+import io.registrar.leader.LeaderEnd;
+import io.registrar.leader.internal.PendingRepair;
+import io.registrar.leader.internal.storage.CurrentStorage;
+import io.registrar.leader.internal.storage.OpenStorage;
+import io.registrar.leader.internal.term.EndReason;
+import io.registrar.record.Records;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns a won election into a registrar. */
+final class RecoveryAttempt {
+  private static final Logger LOG = LoggerFactory.getLogger(RecoveryAttempt.class);
+
+  private RecoveryAttempt() {}
+
+  /**
+   * Performs any pending repair, and recovers the registry.
+   *
+   * @param moved the records, if this master has just moved them here
+   */
+  static Registrar run(
+      CurrentStorage storage,
+      PendingRepair repair,
+      OpenStorage open,
+      Optional<Records> moved,
+      Consumer<StandingEvent> reports)
+      throws UnfitRegistryException {
+    TopPackage top = TopPackage.access();
+    RegistrarSetup setup = storage.forNewTerm();
+    repair.perform(
+        () -> {
+          try {
+            return top.recover(open.storage(), setup.forRepair(), KnownRecords.NONE);
+          } catch (UnfitRegistryException e) {
+            throw top.notRecovered(e);
+          }
+        });
+    long begun = System.nanoTime();
+    try (FeedFollower warm = storage.copy.takeOver().orElse(null)) {
+      reports.accept(StandingEvent.Step.TAKEOVER_BEGUN);
+      if (warm == null && moved.isEmpty() && open.election().isPresent()) {
+        LOG.info("the takeover reads all records: this storage cannot be followed");
+      }
+      Registrar registrar =
+          top.recover(open.storage(), setup, warm != null ? warm : version -> moved);
+      LOG.info(
+          "recovered {} records in {} ms",
+          registrar.registry().size(),
+          TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+      return registrar;
+    } catch (UnfitRegistryException e) {
+      storage.copy.refused(e);
+      throw e;
+    }
+  }
+
+  /** Decides how an attempt ends when the registry is unfit or the witness cannot be written. */
+  static EndReason refused(UnfitRegistryException why, Standing now, CurrentStorage storage) {
+    RecoveryException e = TopPackage.access().notRecovered(why);
+    if (now.rules().awaitsRepair()
+        && now.unreadable().isPresent()
+        && why.unreadable().isPresent()) {
+      return EndReason.awaitingRepair(e);
+    }
+    if (why.getCause() instanceof UnwritableWitnessException
+        && storage.election().isPresent()
+        && now.witnessWorked()) {
+      return new EndReason(
+          LeaderEnd.Reason.CANNOT_LEAD,
+          String.valueOf(e.getMessage()),
+          EndReason.Remedy.TRY_AGAIN,
+          Optional.of(e));
+    }
+    return EndReason.notRecovered(e);
+  }
+}
