@@ -160,7 +160,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
       throws StorageException {
     // Taken before the request (rule 3).
     long asked = System.nanoTime();
-    // A lease that is won later would run out before an equally slow renewal.
+    // Allow half the lease, so that one renewal still fits.
     Deadline deadline = Deadline.after(lease.dividedBy(2));
     OptionalLong leaseNumber;
     try {

@@ -108,7 +108,7 @@ final class SessionHead {
                   + database.address()
                   + " is at "
                   + known
-                  + ", yet the commit did not update it"));
+                  + ", as this session expects, so the commit should have updated its row, but it updated none"));
     }
     advance(
         new HeadRow(

@@ -12,8 +12,8 @@ import java.util.Optional;
  */
 public interface ServerReplacements {
   /**
-   * The successors of a system, as this database has recorded them. It need not have our tables.
-   * There are several if the registry was copied back to that system, and has left it again.
+   * The systems that were accepted in place of an old one; none if the database lacks our tables.
+   * There are several if the registry has moved away from the old system more than once.
    */
   List<Successor> of(long old, Connection connection) throws SQLException;
 

@@ -125,7 +125,7 @@ final class FaultTrial {
     boolean endedEarly = !early.hasPassed();
     boolean follows = combination.interference().followsTheCall();
     Part other = injector.injected.isDone() && !follows ? start(script::interfere) : Part.NONE;
-    // An outage begins at once; otherwise the client learns of its fault only afterwards.
+    // The call stays paused until the interference has ended, unless an outage has ended the pause.
     boolean outage = combination.fault().aftermath == Fate.Aftermath.OUTAGE;
     boolean inOrder = outage || other.endsWithin(script.longestPause());
     // A call that has given up meanwhile has not seen what the engine forgot.

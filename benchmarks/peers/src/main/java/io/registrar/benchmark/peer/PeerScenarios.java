@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The entry point of the process of a peer's scenario, or of its side in a comparison. */
+/** The main class of a process that measures another system, such as etcd or Aeron Cluster. */
 public final class PeerScenarios {
   private static final int CHART_BLOCKS = 2;
 
