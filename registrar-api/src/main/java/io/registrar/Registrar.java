@@ -57,7 +57,8 @@ public final class Registrar implements AutoCloseable {
 
   final LeadingRegistrar inner;
 
-  Registrar(Storage storage, RegistrarSetup setup, KnownRecords known) throws UnfitRegistryException {
+  Registrar(Storage storage, RegistrarSetup setup, KnownRecords known)
+      throws UnfitRegistryException {
     boolean trusted = setup.options().isClockTrusted();
     inner =
         Recovery.run(

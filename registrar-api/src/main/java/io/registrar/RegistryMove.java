@@ -125,7 +125,8 @@ public final class RegistryMove {
   private Moved commitMove(Registrar registrar, MoveTarget filled)
       throws StorageException, RegistrarException, InterruptedException {
     MoveCutover last =
-        new MoveCutover(filled, place.backend(), place.redactedFlags(), registrar.registry().epoch());
+        new MoveCutover(
+            filled, place.backend(), place.redactedFlags(), registrar.registry().epoch());
     if (perform(last, registrar) instanceof Outcome.Refused<Integer> refused) {
       throw new IncompatibleException(refused.reason());
     }

@@ -25,11 +25,11 @@ import org.jdbi.v3.core.Handle;
  * (rule 1), and before that only by rules 5 and 6:
  *
  * <ol>
- *   <li>The lease is one row ({@link LeaseTable}), with a number and an end by the server's clock. A
- *       bid is one conditional write, which raises the number and sets the end one period ahead. It
- *       succeeds only if the lease has expired, or still has the end that the bid names under rule
- *       5 or 6. So each number has one winner. A bid that stalls may go by an earlier time, which
- *       never makes a lease look expired too soon.
+ *   <li>The lease is one row ({@link LeaseTable}), with a number and an end by the server's clock.
+ *       A bid is one conditional write, which raises the number and sets the end one period ahead.
+ *       It succeeds only if the lease has expired, or still has the end that the bid names under
+ *       rule 5 or 6. So each number has one winner. A bid that stalls may go by an earlier time,
+ *       which never makes a lease look expired too soon.
  *   <li>A renewal sets the end one period ahead, but only while the row has the holder's number and
  *       has not expired. So none succeeds after another's bid has. A renewal may stall in the
  *       server after it has read the clock, while the holder renews on another connection. So a
@@ -153,7 +153,9 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     return held.holder().equals(candidate)
         && ((lost > 0 && lost <= MOST_RETAKES)
             || UnreleasedLeases.contain(database, held.leaseNumber())
-            || lastWon.filter(last -> last.leaseNumber() == held.leaseNumber() && last.hasEnded()).isPresent());
+            || lastWon
+                .filter(last -> last.leaseNumber() == held.leaseNumber() && last.hasEnded())
+                .isPresent());
   }
 
   private Optional<LeaseLeadership> take(Candidate candidate, Optional<LeaseTable.Held> held)
@@ -181,7 +183,8 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     unanswered.remove(candidate);
     UnreleasedLeases.forget(database);
     LeaseLeadership won =
-        storage.track(new LeaseLeadership(database, leases, candidate, leaseNumber.getAsLong(), asked));
+        storage.track(
+            new LeaseLeadership(database, leases, candidate, leaseNumber.getAsLong(), asked));
     lastWon = Optional.of(won);
     won.start(storage::untrack);
     return Optional.of(won);
@@ -223,7 +226,8 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     // Not the campaign's last poll: a renewal since then may be older than the leader's death.
     Optional<LeaseTable.Held> seen =
         ask("read the lease", deadline, leases::read)
-            .filter(held -> LeaseTable.identity(held.holder(), held.leaseNumber()).equals(identity));
+            .filter(
+                held -> LeaseTable.identity(held.holder(), held.leaseNumber()).equals(identity));
     if (seen.isPresent()) {
       try {
         TimeUnit.NANOSECONDS.sleep(deadline.atMost(notice).leftNanos());

@@ -55,7 +55,8 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   /**
    * @param asked when the lease was asked for, by {@link System#nanoTime}
    */
-  LeaseLeadership(Database database, LeaseTable leases, Candidate holder, long leaseNumber, long asked) {
+  LeaseLeadership(
+      Database database, LeaseTable leases, Candidate holder, long leaseNumber, long asked) {
     this.database = database;
     this.leases = leases;
     this.holder = holder;

@@ -59,7 +59,8 @@ final class LeaseTable {
   }
 
   /**
-   * Takes the lease if it is free, or still the one to be replaced (rule 1). Returns the new number.
+   * Takes the lease if it is free, or still the one to be replaced (rule 1). Returns the new
+   * number.
    */
   OptionalLong take(Handle handle, Candidate candidate, Optional<Held> replaced) {
     Query win =

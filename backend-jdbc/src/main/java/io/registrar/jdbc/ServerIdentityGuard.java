@@ -2,8 +2,8 @@ package io.registrar.jdbc;
 
 import io.registrar.internal.ReplaceableServer;
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.ServerReplacements;
+import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.OptionSpelling;
 import java.sql.Connection;

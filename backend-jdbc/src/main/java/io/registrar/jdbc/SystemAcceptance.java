@@ -2,9 +2,9 @@ package io.registrar.jdbc;
 
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;
-import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
@@ -48,7 +48,8 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
                 + next
                 + ", or use a newly initialized server");
       }
-      ServerReplacements.Successor successor = new ServerReplacements.Successor(next, server.timeline());
+      ServerReplacements.Successor successor =
+          new ServerReplacements.Successor(next, server.timeline());
       if (connection.call(deadline, raw -> successions.record(old, successor, raw))) {
         return true;
       }

@@ -4,9 +4,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The last number of each registry that this process has given up and could not release. It outlives
- * the storage, because the outage that fails a release often has the storage reopened too, and
- * nobody would lead until the lease had expired. See rule 5 of {@link LeaseElection}. Thread-safe.
+ * The last number of each registry that this process has given up and could not release. It
+ * outlives the storage, because the outage that fails a release often has the storage reopened too,
+ * and nobody would lead until the lease had expired. See rule 5 of {@link LeaseElection}.
+ * Thread-safe.
  */
 final class UnreleasedLeases {
   private static final Map<String, Long> NUMBERS = new ConcurrentHashMap<>();

@@ -98,7 +98,7 @@ class LateAnswerTest {
       } catch (UnavailableException tooBusyForSoShortALease) {
         return false;
       }
-      if (((LeaseLeadership) old).term() > 1) {
+      if (((LeaseLeadership) old).leaseNumber() > 1) {
         return false; // the first win ran out before the campaign could collect it
       }
       FutureTask<Boolean> standby =

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.internal.ReplaceableServer;
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.ServerReplacements;
+import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.UnfitServerException.Reason;
 import io.registrar.spi.Header;

@@ -97,7 +97,7 @@ class StalledLeaseWriteTest {
 
   private boolean write(Handle handle, Write write, LeaseTable.Held held) {
     return switch (write) {
-      case RENEWAL -> leases.renew(handle, held.term());
+      case RENEWAL -> leases.renew(handle, held.leaseNumber());
       case REPLACEMENT -> leases.take(handle, B, Optional.of(held)).isPresent();
       case DEPOSAL -> leases.endUnrenewed(handle, held);
     };

@@ -97,7 +97,8 @@ final class Engines {
 
   private static DB openPort(Path directory) {
     try {
-      return JavaEngineFiles.openOrRelease(it -> JavaEngineLoader.open(options(), it.toFile()), directory);
+      return JavaEngineFiles.openOrRelease(
+          it -> JavaEngineLoader.open(options(), it.toFile()), directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

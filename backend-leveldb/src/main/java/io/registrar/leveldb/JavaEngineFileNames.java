@@ -11,8 +11,8 @@ import org.iq80.leveldb.impl.Filename;
 
 /**
  * [Internal] Names LevelDB's files as the native library does, which {@link Filename} does not: it
- * writes numbers in the digits of the default locale. {@link JavaEngineLoader} makes the Java port call
- * this class instead, so it has all the methods that the port calls.
+ * writes numbers in the digits of the default locale. {@link JavaEngineLoader} makes the Java port
+ * call this class instead, so it has all the methods that the port calls.
  *
  * @hidden
  */

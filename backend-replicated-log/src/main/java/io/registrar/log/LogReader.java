@@ -2,8 +2,8 @@ package io.registrar.log;
 
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.paxos.Position;
 import io.registrar.log.replica.ReplicaEndedException;

@@ -1,8 +1,8 @@
 package io.registrar.log;
 
 import io.registrar.internal.Causes;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.runtime.LogNode;
 import io.registrar.log.node.LogOptions;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.runtime.LogNode;
 import io.registrar.log.internal.runtime.ReplicaListener;
 import io.registrar.log.node.LogOptions;

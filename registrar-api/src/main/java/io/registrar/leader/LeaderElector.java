@@ -1,6 +1,5 @@
 package io.registrar.leader;
 
-import io.registrar.leader.internal.loop.ElectorState;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
@@ -11,6 +10,7 @@ import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.StarterHooks;
 import io.registrar.leader.internal.loop.AwaitedLead;
 import io.registrar.leader.internal.loop.ElectorLoop;
+import io.registrar.leader.internal.loop.ElectorState;
 import io.registrar.leader.internal.loop.Reads;
 import io.registrar.leader.internal.state.ElectorSettings;
 import io.registrar.record.RecordType;

@@ -149,7 +149,8 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
       if (options.members().size() > 1) {
         LogFactory.setAsideIfUnused(options);
       }
-      return LogFactory.openMember(options, registry.text(), stateMachine, clientHandler, spelling::of);
+      return LogFactory.openMember(
+          options, registry.text(), stateMachine, clientHandler, spelling::of);
     } catch (StoreInUseException e) {
       throw new InUseException(String.valueOf(e.getMessage()), e);
     } catch (IncompatibleStoreException e) {

@@ -137,7 +137,8 @@ class FirstLeadGuardTest {
     LogStorage storage = listed(1);
     LogMember log = stoppingDuringARead(storage.log().status());
     FirstLeadGuard firstLead =
-        new FirstLeadGuard(LogOptions.alone(work(1)), storage.spelling(), log, storage.stateMachine());
+        new FirstLeadGuard(
+            LogOptions.alone(work(1)), storage.spelling(), log, storage.stateMachine());
     assertThatThrownBy(() -> firstLead.isPending(Deadline.after(CALL)))
         .isInstanceOf(IncompatibleException.class)
         .hasMessageContaining("registrar log recover");

@@ -72,7 +72,8 @@ class LogAnswersTest {
                       default -> method.invoke(real.log(), arguments);
                     });
     FirstLeadGuard firstLead =
-        new FirstLeadGuard(LogOptions.alone(root), real.spelling(), real.log(), real.stateMachine());
+        new FirstLeadGuard(
+            LogOptions.alone(root), real.spelling(), real.log(), real.stateMachine());
     storage =
         new LogStorage(
             log,

@@ -3,8 +3,8 @@ package io.registrar.log.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.consensus.Replica;
-import io.registrar.log.internal.consensus.step.VoterDisks.Finding;
 import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.VoterDisks.Finding;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Phase;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.registrar.log.scenario;
 import io.registrar.log.internal.consensus.message.ProtocolVersion;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RandomSource;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.LogBase;
@@ -97,7 +97,8 @@ final class World {
 
   private ReplicaConfig config(MemberId id, SortedSet<MemberId> members) {
     ProtocolVersion version = old.contains(id) ? ProtocolVersion.V1 : ProtocolVersion.NEWEST;
-    return new ReplicaConfig(id, members, TIMING, new ReplicaLimits(4096, 16, 512, 4, 1024), version);
+    return new ReplicaConfig(
+        id, members, TIMING, new ReplicaLimits(4096, 16, 512, 4, 1024), version);
   }
 
   void tick(MemberId id, int times) {

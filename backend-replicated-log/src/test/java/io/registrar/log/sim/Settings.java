@@ -1,8 +1,8 @@
 package io.registrar.log.sim;
 
 import io.registrar.log.internal.consensus.message.ProtocolVersion;
-import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.paxos.Timing;
 import java.util.EnumSet;
 import java.util.Set;

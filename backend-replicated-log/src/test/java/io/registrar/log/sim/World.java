@@ -2,9 +2,9 @@ package io.registrar.log.sim;
 
 import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.EnvelopeCodec;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.paxos.Bytes;

@@ -71,7 +71,8 @@ public enum CallVerdict {
   private static boolean keepsFromServing(
       ForeignCall call, boolean blocked, boolean needed, Stage stage, Limits limits) {
     CallSite place = call.place();
-    if (place == CallSite.LAST_COPY || place == CallSite.WITNESS) { // the witness has its own trouble
+    if (place == CallSite.LAST_COPY
+        || place == CallSite.WITNESS) { // the witness has its own trouble
       return false;
     } else if (place == CallSite.DIAGNOSIS) { // nothing waits for such a call
       return false;

@@ -11,7 +11,12 @@ import java.time.Duration;
  * @param reported whether it has counted as blocked, which it then does until it returns
  */
 public record ForeignCall(
-    long number, CallSite place, Thread thread, Duration allowed, Duration lasted, boolean reported) {
+    long number,
+    CallSite place,
+    Thread thread,
+    Duration allowed,
+    Duration lasted,
+    boolean reported) {
   ForeignCall after(Duration more) {
     return new ForeignCall(number, place, thread, allowed, lasted.plus(more), reported);
   }

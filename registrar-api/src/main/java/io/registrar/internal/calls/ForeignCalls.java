@@ -72,8 +72,8 @@ public final class ForeignCalls {
   }
 
   /** Makes a call with a timeout. An unchecked exception is noted, and passed on. */
-  public <T, X extends Exception> T make(CallSite place, Duration allowed, HangGuard.Call<T, X> call)
-      throws X {
+  public <T, X extends Exception> T make(
+      CallSite place, Duration allowed, HangGuard.Call<T, X> call) throws X {
     try (CallSlot watched = enter(place, allowed)) {
       return call.make();
     } catch (RuntimeException | Error e) {

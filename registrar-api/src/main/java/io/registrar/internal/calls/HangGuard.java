@@ -88,7 +88,8 @@ public final class HangGuard<E extends Exception> {
    * Makes a blocking call from within the task. An abandoned task makes no further call, so one
    * that wakes up late fences nobody.
    */
-  public <T, X extends Exception> T watch(CallSite place, Duration timeout, Call<T, X> call) throws X {
+  public <T, X extends Exception> T watch(CallSite place, Duration timeout, Call<T, X> call)
+      throws X {
     if (abandoned) {
       throw new CancellationException("abandoned after an earlier call hung");
     }

@@ -45,7 +45,12 @@ public final class CommitPath {
 
   /** Starts the threads. The owner must then call {@link #onTimer} until the end is delivered. */
   public CommitPath(
-      Recovered recovered, Storage storage, RegistrarSetup setup, Ages ages, SizeRule sizes, CommitListener listener) {
+      Recovered recovered,
+      Storage storage,
+      RegistrarSetup setup,
+      Ages ages,
+      SizeRule sizes,
+      CommitListener listener) {
     this.setup = setup;
     this.listener = listener;
     RegistrarOptions options = setup.options();

@@ -28,7 +28,12 @@ final class CommittedState {
   private Registry registry;
   private AuditRing ring;
 
-  CommittedState(Recovered recovered, Storage storage, RegistrarOptions options, Ages ages, SizeRule sizeRule) {
+  CommittedState(
+      Recovered recovered,
+      Storage storage,
+      RegistrarOptions options,
+      Ages ages,
+      SizeRule sizeRule) {
     this.sizeRule = sizeRule;
     limits = storage.limits();
     preferredSize = storage.usualBatch();

@@ -2,13 +2,12 @@ package io.registrar.internal.commit;
 
 import io.registrar.Refusal;
 import io.registrar.internal.audit.AuditRing;
-import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.MoveCommit;
 import io.registrar.internal.edit.SoleOperation;
 import io.registrar.internal.edit.Tokens;
-import io.registrar.record.Agent;
 import io.registrar.record.Records;
 import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +52,13 @@ final class PendingBatch {
   private boolean ahead;
   private boolean closed;
 
-  PendingBatch(Records base, AuditRing ring, Tokens tokens, Limits limits, BatchSize usual, SizeRule sizeRule) {
+  PendingBatch(
+      Records base,
+      AuditRing ring,
+      Tokens tokens,
+      Limits limits,
+      BatchSize usual,
+      SizeRule sizeRule) {
     this.sizeRule = sizeRule;
     this.tokens = tokens;
     this.limits = limits;
@@ -65,7 +69,8 @@ final class PendingBatch {
 
   /** An empty batch on top of this one, which is valid only if this one is committed. */
   PendingBatch following() {
-    PendingBatch next = new PendingBatch(records, ring, tokens.following(), limits, usual, sizeRule);
+    PendingBatch next =
+        new PendingBatch(records, ring, tokens.following(), limits, usual, sizeRule);
     next.ahead = true;
     return next;
   }

@@ -6,8 +6,8 @@ import io.registrar.RegistrarException;
 import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryQueue.Stamped;
 import io.registrar.internal.time.TermClock;
@@ -219,8 +219,8 @@ public final class Expirer {
   }
 
   /**
-   * Runs passes until no backlog is left, or until {@link RoundDuration} ends the round so that workers
-   * can renew their leases.
+   * Runs passes until no backlog is left, or until {@link RoundDuration} ends the round so that
+   * workers can renew their leases.
    */
   private void removeDue() {
     var leases = stalls.thresholdsMillis(kind -> writer.records().count(kind) > 0);

@@ -1,7 +1,7 @@
 package io.registrar.internal.expiry;
 
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.expiry.Overdue.Why;
 import io.registrar.internal.time.Cutoff;
 import io.registrar.internal.time.Millis;

@@ -45,9 +45,9 @@
  *       ahead of the removal in the queue, so its wait is known when the removal runs.
  *   <li><b>Expiry's own work</b> starts no further pass once its round has spent the lowest T of
  *       all types on removals. It pauses after each round, at most for as long as it has worked
- *       ({@code RoundDuration}). Renewals catch up meanwhile. Expiry's passes make callers wait too,
- *       which can prolong the extension. So while only the extension keeps a due lease, the removal
- *       of a backlog pauses for up to 2 T + 2 s.
+ *       ({@code RoundDuration}). Renewals catch up meanwhile. Expiry's passes make callers wait
+ *       too, which can prolong the extension. So while only the extension keeps a due lease, the
+ *       removal of a backlog pauses for up to 2 T + 2 s.
  * </ol>
  *
  * <h2>When a dead worker's lease goes, at the latest</h2>
@@ -62,9 +62,9 @@
  * than T/4; add 0.1 s for rounding. D is the longest round, which without a backlog is one wait in
  * the queue and one commit. N is the number of rounds that this lease and the older due ones of its
  * type need. A round has room for 500 leases or more, unless the storage or the queue is small
- * ({@code RemovalLimit}), so N is 1 unless more have died at once. A new term first reads all leases,
- * 20,000 in each pass, and those rounds count too. With several types of lease and a backlog, each
- * round may also follow the pause of step 6 for another type.
+ * ({@code RemovalLimit}), so N is 1 unless more have died at once. A new term first reads all
+ * leases, 20,000 in each pass, and those rounds count too. With several types of lease and a
+ * backlog, each round may also follow the pause of step 6 for another type.
  *
  * <p>R passes in real time if a second clock, such as another machine's, has shown that the stamp
  * was not behind the true time. Otherwise only the time in which a master leads counts towards R.

@@ -88,8 +88,10 @@ public final class LocalCopy {
   }
 
   /** With the result, whatever is read or committed becomes this copy. */
-  public RegistrarSetup setup(RegistrarOptions options, RegistrarObserver observer, ForeignCalls calls) {
-    return new RegistrarSetup(options, RegistryHeader.NEWEST_LEVEL, latest, observer, calls, directory);
+  public RegistrarSetup setup(
+      RegistrarOptions options, RegistrarObserver observer, ForeignCalls calls) {
+    return new RegistrarSetup(
+        options, RegistryHeader.NEWEST_LEVEL, latest, observer, calls, directory);
   }
 
   /** Makes this storage the source of the copy. */

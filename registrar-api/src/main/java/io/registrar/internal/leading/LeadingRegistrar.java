@@ -43,7 +43,8 @@ public final class LeadingRegistrar {
   /**
    * @param clockTrusted whether the options' clock alone decides expiry
    */
-  public LeadingRegistrar(Recovered recovered, Storage storage, RegistrarSetup setup, boolean clockTrusted) {
+  public LeadingRegistrar(
+      Recovered recovered, Storage storage, RegistrarSetup setup, boolean clockTrusted) {
     this.setup = setup;
     this.storage = storage;
     formats = recovered.formats();

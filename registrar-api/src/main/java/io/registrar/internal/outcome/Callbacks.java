@@ -1,9 +1,9 @@
 package io.registrar.internal.outcome;
 
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.calls.CallSite;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -2,8 +2,8 @@ package io.registrar.internal.outcome;
 
 import io.registrar.RegistrarObserver;
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.ForeignCalls;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,8 +2,8 @@ package io.registrar.internal.recovery;
 
 import io.registrar.internal.Causes;
 import io.registrar.internal.DamageAdvice;
-import io.registrar.internal.calls.HangGuard;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.HangGuard;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.Unreadable;
@@ -36,7 +36,8 @@ record FetchedRegistry(
    *
    * @throws UnfitRegistryException if this program may not lead that registry, or it is damaged
    */
-  static FetchedRegistry read(Snapshot snapshot, RegistryValidation registryValidation, RegistrarSetup setup)
+  static FetchedRegistry read(
+      Snapshot snapshot, RegistryValidation registryValidation, RegistrarSetup setup)
       throws StorageException, UnfitRegistryException {
     Duration timeout = setup.options().fetchTimeout();
     return read(

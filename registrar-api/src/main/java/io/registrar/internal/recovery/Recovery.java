@@ -2,10 +2,10 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.ForeignCall;
 import io.registrar.internal.calls.HangGuard;
-import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;

@@ -2,8 +2,8 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.record.RecordType;
 import io.registrar.watch.internal.LatestRegistry;

@@ -38,7 +38,8 @@ public final class RegistryValidation {
   }
 
   /** Reads the witness; do so before reading the storage, which it must not be ahead of. */
-  public static RegistryValidation of(Storage storage, RegistrarSetup setup) throws UnfitRegistryException {
+  public static RegistryValidation of(Storage storage, RegistrarSetup setup)
+      throws UnfitRegistryException {
     RegistrarOptions options = setup.options();
     boolean witnessed =
         options.witness().isPresent() && storage.capabilities().contains(Capability.DURABLE);

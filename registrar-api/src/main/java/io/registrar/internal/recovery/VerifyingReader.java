@@ -1,8 +1,8 @@
 package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.calls.HangGuard;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.HangGuard;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;

@@ -2,9 +2,9 @@ package io.registrar.internal.witness;
 
 import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
+import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.HangGuard;
-import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.spi.RegistryName;

@@ -26,7 +26,12 @@ import java.util.UUID;
  * @param voidUpTo the stamp up to which its notes are void
  */
 record CellProtocol(
-    UUID self, Duration lease, CellObservation seen, long stamp, long voidUpTo, Optional<Held> held) {
+    UUID self,
+    Duration lease,
+    CellObservation seen,
+    long stamp,
+    long voidUpTo,
+    Optional<Held> held) {
 
   /**
    * A term.

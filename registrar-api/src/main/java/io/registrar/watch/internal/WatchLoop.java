@@ -1,8 +1,8 @@
 package io.registrar.watch.internal;
 
 import io.registrar.internal.Daemons;
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import io.registrar.watch.Watch;

@@ -61,7 +61,8 @@ class SubmissionQueueTest {
     SubmissionQueue queue = new SubmissionQueue(10);
     PendingOperations pending = new PendingOperations(queue, 10);
     queue.offer(
-        new Submission.OfOperation<>(edit -> 0, Principal.MASTER, new WaitPolicy(new ForeignCalls())));
+        new Submission.OfOperation<>(
+            edit -> 0, Principal.MASTER, new WaitPolicy(new ForeignCalls())));
     queue.offer(new Submission.OfConfirmation(new WaitPolicy(new ForeignCalls())));
     assertThat(pending.dequeueOperation(10)).isFalse();
     assertThat(pending.dequeueOperation(9)).isTrue();

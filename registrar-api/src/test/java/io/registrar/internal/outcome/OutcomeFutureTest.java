@@ -14,7 +14,8 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 class OutcomeFutureTest {
-  private final OutcomeFuture<String> future = new OutcomeFuture<>(new WaitPolicy(new ForeignCalls()));
+  private final OutcomeFuture<String> future =
+      new OutcomeFuture<>(new WaitPolicy(new ForeignCalls()));
 
   @Test
   void waitersWakeOnSettleAndCallbacksRunOnComplete() throws Exception {

@@ -1,9 +1,5 @@
 package io.registrar.architecture;
 
-import com.tngtech.archunit.core.domain.JavaPackage;
-import io.registrar.fixture.checkout.Checkout;
-import java.nio.file.Files;
-import java.io.IOException;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -17,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -24,6 +21,9 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.registrar.fixture.checkout.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.List;
@@ -220,7 +220,11 @@ class ArchitectureTest {
     String page = Files.readString(Checkout.file("docs/architecture.md"));
     String order = page.replaceFirst("(?s).*after it in this order:([^.]*).*", "$1");
     List<String> parts =
-        Pattern.compile("`(\\w+)`").matcher(order).results().map(it -> "io.registrar.internal." + it.group(1)).toList();
+        Pattern.compile("`(\\w+)`")
+            .matcher(order)
+            .results()
+            .map(it -> "io.registrar.internal." + it.group(1))
+            .toList();
     assertThat(classes.getPackage("io.registrar.internal").getSubpackages())
         .extracting(JavaPackage::getName)
         .containsExactlyInAnyOrderElementsOf(parts);
@@ -386,13 +390,7 @@ class ArchitectureTest {
             classes.stream()
                 .filter(JavaClass::isTopLevelClass)
                 .map(JavaClass::getSimpleName)
-                .filter(
-                    name ->
-                        !Set.of(
-                                "package-info",
-                                "Main",
-                                "Deadline")
-                            .contains(name)))
+                .filter(name -> !Set.of("package-info", "Main", "Deadline").contains(name)))
         .doesNotHaveDuplicates();
   }
 }

@@ -7,7 +7,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the internal interfaces by which our backends can do what a third party's cannot. */

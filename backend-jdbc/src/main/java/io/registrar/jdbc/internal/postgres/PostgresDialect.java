@@ -2,11 +2,11 @@ package io.registrar.jdbc.internal.postgres;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;
+import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.SqlRecords;
-import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.IncompatibleException;

@@ -27,7 +27,8 @@ final class ServerClock {
     Optional<TcpEndpoints> route() throws IOException {
       return client == null || server == null
           ? Optional.empty()
-          : Optional.of(new TcpEndpoints(InetAddress.getByName(client), InetAddress.getByName(server)));
+          : Optional.of(
+              new TcpEndpoints(InetAddress.getByName(client), InetAddress.getByName(server)));
     }
   }
 

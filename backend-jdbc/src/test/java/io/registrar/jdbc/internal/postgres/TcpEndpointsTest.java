@@ -17,7 +17,8 @@ class TcpEndpointsTest {
   })
   void onlyAClientWithAnAddressOfItsOwnIsElsewhere(String client, String server, boolean elsewhere)
       throws Exception {
-    TcpEndpoints route = new TcpEndpoints(InetAddress.getByName(client), InetAddress.getByName(server));
+    TcpEndpoints route =
+        new TcpEndpoints(InetAddress.getByName(client), InetAddress.getByName(server));
     assertThat(route.leavesItsMachine()).isEqualTo(elsewhere);
   }
 }

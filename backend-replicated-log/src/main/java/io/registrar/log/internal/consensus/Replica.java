@@ -9,13 +9,13 @@ import io.registrar.log.internal.consensus.model.Observation;
 import io.registrar.log.internal.consensus.state.AwaitingSync;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
-import io.registrar.log.internal.consensus.step.VoterDisks;
 import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.RandomSource;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
+import io.registrar.log.internal.consensus.step.VoterDisks;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.LogBase;
@@ -43,9 +43,9 @@ import java.util.SortedMap;
  *   replica.step(new Input.Persisted(first.sequence()));   // releases the messages
  * </pre>
  *
- * <p>A delivery of {@link ReplicaEvent.ResetRequired} asks the runtime to set the store aside (nothing
- * is deleted) and to restore from no records, as {@link Damage#lost}. After it, and after {@link
- * ReplicaEvent.Stopped}, every input is ignored.
+ * <p>A delivery of {@link ReplicaEvent.ResetRequired} asks the runtime to set the store aside
+ * (nothing is deleted) and to restore from no records, as {@link Damage#lost}. After it, and after
+ * {@link ReplicaEvent.Stopped}, every input is ignored.
  *
  * <p>Not thread-safe: one thread at a time. No input makes it throw, unless the caller violates the
  * order of {@link Input.Start} and {@link Input.Persisted}.

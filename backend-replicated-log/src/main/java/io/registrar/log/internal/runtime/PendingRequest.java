@@ -67,7 +67,8 @@ public final class PendingRequest {
     return end.isDone();
   }
 
-  ReplicaEvent await(long nanos) throws InterruptedException, TimeoutException, ReplicaEndedException {
+  ReplicaEvent await(long nanos)
+      throws InterruptedException, TimeoutException, ReplicaEndedException {
     try {
       return end.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {

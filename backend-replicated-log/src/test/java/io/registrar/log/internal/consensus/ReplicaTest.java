@@ -8,13 +8,13 @@ import io.registrar.log.internal.consensus.message.ProtocolVersion;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Start;
-import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.Damage;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.RandomSource;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Bytes;
@@ -138,7 +138,8 @@ class ReplicaTest {
     assertThat(acquired).contains(new ReplicaEvent.Acquired(new RequestId(1), 41, new Position(1)));
     Content.Append batch = new Content.Append(41, 0, 1, Bytes.of((byte) 7));
     assertThat(settle(replica, new Input.Propose(new RequestId(2), batch), disk))
-        .contains(new ReplicaEvent.Settled(new RequestId(2), new RequestResult.Taken(new Position(2))));
+        .contains(
+            new ReplicaEvent.Settled(new RequestId(2), new RequestResult.Taken(new Position(2))));
 
     ReplicaConfig config = ReplicaConfig.of(ONE, new TreeSet<>(List.of(ONE)));
     Replica again = Replica.restore(config, disk, Damage.none(), entropy());

@@ -3,8 +3,8 @@ package io.registrar.log.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.consensus.model.DurableRecord;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.transport.NoPeers;

@@ -76,13 +76,17 @@ class MajorityMonitorTest {
         .contains("waiting does not help", "member 2 cannot vote", "old disk", "A lost majority");
 
     monitor.check(
-        both, new VoterDisks(all, List.of(), Optional.empty()), Optional.empty(), SECONDS.toNanos(12));
+        both,
+        new VoterDisks(all, List.of(), Optional.empty()),
+        Optional.empty(),
+        SECONDS.toNanos(12));
     assertThat(log.lines).contains(relief);
   }
 
   @Test
   void aKnownCauseReplacesTheAdviceToMove() {
-    monitor.check(ALONE, VoterDisks.UNKNOWN, Optional.of("it listens on loopback"), SECONDS.toNanos(10));
+    monitor.check(
+        ALONE, VoterDisks.UNKNOWN, Optional.of("it listens on loopback"), SECONDS.toNanos(10));
     assertThat(logged())
         .singleElement()
         .asString()

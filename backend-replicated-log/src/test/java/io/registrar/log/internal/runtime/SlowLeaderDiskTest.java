@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.storage.SegmentSizes;
@@ -152,7 +152,8 @@ class SlowLeaderDiskTest implements WatchedStore.Watch {
         List.of(
             new Content.Chunk(epoch, base.begin(), 0, Bytes.EMPTY),
             new Content.Cut(epoch, base, 1))) {
-      ReplicaEvent end = leader.ask(request -> new Input.Propose(request, content)).awaitOrCancel(CALL);
+      ReplicaEvent end =
+          leader.ask(request -> new Input.Propose(request, content)).awaitOrCancel(CALL);
       assertThat(((ReplicaEvent.Settled) end).result()).isInstanceOf(RequestResult.Taken.class);
     }
     acknowledged.headMap(base.begin().value()).clear();

@@ -4,9 +4,9 @@ import static io.registrar.log.internal.runtime.SyncRules.require;
 
 import io.registrar.log.internal.consensus.message.ProtocolVersion;
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.LogBase;

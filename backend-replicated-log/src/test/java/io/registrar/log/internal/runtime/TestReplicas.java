@@ -3,9 +3,9 @@ package io.registrar.log.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.storage.SegmentSizes;
@@ -56,7 +56,8 @@ final class TestReplicas {
   static long acquire(ReplicaLoop loop) throws Exception {
     assertThat(loop.await(ReplicaStatus::votes, CALL).votes()).isTrue();
     Bytes owner = Bytes.of(new byte[] {1});
-    ReplicaEvent end = loop.ask(request -> new Input.Acquire(request, owner, 0)).awaitOrCancel(CALL);
+    ReplicaEvent end =
+        loop.ask(request -> new Input.Acquire(request, owner, 0)).awaitOrCancel(CALL);
     return ((ReplicaEvent.Acquired) end).epoch();
   }
 

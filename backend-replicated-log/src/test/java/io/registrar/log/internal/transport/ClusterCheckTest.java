@@ -275,7 +275,8 @@ class ClusterCheckTest {
     return start(TestPeer.options(id, 0), log, named(name));
   }
 
-  private TestPeer start(NetworkOptions options, Optional<EnsembleId> log, ClusterIdentity affiliation)
+  private TestPeer start(
+      NetworkOptions options, Optional<EnsembleId> log, ClusterIdentity affiliation)
       throws IOException {
     TestPeer peer = TestPeer.start(options, log, affiliation, this::resolve);
     peers.add(peer);

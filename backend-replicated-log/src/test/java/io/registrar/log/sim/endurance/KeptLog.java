@@ -26,7 +26,8 @@ final class KeptLog {
   void told(ReplicaEvent delivery, long now) {
     if (delivery instanceof ReplicaEvent.Chosen it) {
       cuts.forEach(cut -> cut.bytesSince += it.entry().content().encodedSize());
-      if (it.effect() == ReplicaEvent.Effect.TAKEN && it.entry().content() instanceof Content.Cut cut) {
+      if (it.effect() == ReplicaEvent.Effect.TAKEN
+          && it.entry().content() instanceof Content.Cut cut) {
         cuts.add(new Cut(cut.base().begin().value()));
       }
       for (Cut older : cuts.subList(0, Math.max(0, cuts.size() - 1))) {

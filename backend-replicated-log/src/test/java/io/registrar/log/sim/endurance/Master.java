@@ -1,8 +1,8 @@
 package io.registrar.log.sim.endurance;
 
 import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Bytes;
@@ -81,7 +81,9 @@ final class Master {
     } else if (delivery instanceof ReplicaEvent.Confirmed it) {
       return Optional.of(it.request());
     }
-    return delivery instanceof ReplicaEvent.Readable it ? Optional.of(it.request()) : Optional.empty();
+    return delivery instanceof ReplicaEvent.Readable it
+        ? Optional.of(it.request())
+        : Optional.empty();
   }
 
   private void campaign() {
@@ -170,7 +172,8 @@ final class Master {
     open.put(
         request,
         end -> {
-          if (end instanceof ReplicaEvent.Settled it && it.result() instanceof RequestResult.Taken) {
+          if (end instanceof ReplicaEvent.Settled it
+              && it.result() instanceof RequestResult.Taken) {
             committedBytes += content.encodedSize();
             ifTaken.run();
           }

@@ -1,8 +1,5 @@
 package io.registrar.leader.internal.loop;
 
-import io.registrar.leader.internal.state.FileChecks;
-import io.registrar.leader.internal.term.NextStep.Action;
-import io.registrar.leader.internal.term.NextStep;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
@@ -10,8 +7,8 @@ import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.Succession;
-import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
@@ -25,14 +22,17 @@ import io.registrar.leader.internal.candidacy.Candidacy;
 import io.registrar.leader.internal.candidacy.StepDownSignal;
 import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.leader.internal.state.ElectorSettings;
+import io.registrar.leader.internal.state.FileChecks;
 import io.registrar.leader.internal.storage.OpenStorage;
 import io.registrar.leader.internal.term.CurrentTerm;
+import io.registrar.leader.internal.term.EndReason;
 import io.registrar.leader.internal.term.LeaseKeeper;
+import io.registrar.leader.internal.term.NextStep;
+import io.registrar.leader.internal.term.NextStep.Action;
 import io.registrar.leader.internal.term.PauseDetector;
 import io.registrar.leader.internal.term.PendingMove;
 import io.registrar.leader.internal.term.Shutdown;
 import io.registrar.leader.internal.term.Term;
-import io.registrar.leader.internal.term.EndReason;
 import io.registrar.record.Records;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
@@ -331,14 +331,11 @@ public final class ElectorLoop {
     Optional<Records> moved = justMoved;
     justMoved = Optional.empty();
     try (StandingCell.Reporter reporter = state.standingCell.reporter()) {
-      Registrar registrar = RecoveryAttempt.run(state.storage, state.repair(), storage, moved, reporter);
+      Registrar registrar =
+          RecoveryAttempt.run(state.storage, state.repair(), storage, moved, reporter);
       try {
         return lead(
-            new Term(
-                registrar,
-                reporter,
-                lease,
-                () -> files.orStandby(options.afterLostLead())));
+            new Term(registrar, reporter, lease, () -> files.orStandby(options.afterLostLead())));
       } catch (RuntimeException | Error e) {
         registrar.close();
         throw e;

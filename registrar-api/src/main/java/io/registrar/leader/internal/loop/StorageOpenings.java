@@ -2,8 +2,8 @@ package io.registrar.leader.internal.loop;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.StorageLocation;
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;

@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.loop;
 
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.leader.internal.state.OptionalMethod;
 import io.registrar.spi.Leadership;
 import java.time.Duration;

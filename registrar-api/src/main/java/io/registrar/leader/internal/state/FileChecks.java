@@ -1,14 +1,14 @@
 package io.registrar.leader.internal.state;
 
-import io.registrar.leader.internal.term.NextStep.Displaced;
 import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.leader.AfterLostLead;
+import io.registrar.leader.internal.term.NextStep.Displaced;
 import io.registrar.spi.Storage;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -179,7 +179,8 @@ public final class FileChecks implements AutoCloseable {
 
     private Optional<Trouble> ask(Storage open) {
       return calls
-          .make(CallSite.DIAGNOSIS, Duration.ZERO, () -> OptionalMethod.<Path>ask(open::deletedFile))
+          .make(
+              CallSite.DIAGNOSIS, Duration.ZERO, () -> OptionalMethod.<Path>ask(open::deletedFile))
           .map(FileChecks::troubleWith);
     }
   }

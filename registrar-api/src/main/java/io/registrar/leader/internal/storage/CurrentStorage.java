@@ -2,8 +2,8 @@ package io.registrar.leader.internal.storage;
 
 import io.registrar.RegistrarObserver;
 import io.registrar.internal.StorageLocation;
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.CallSite;
+import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.standing.StandingCell;
@@ -131,7 +131,8 @@ public final class CurrentStorage {
       storage = null;
     }
     // Close outside the lock, because closing takes seconds if the engine hangs.
-    former.ifPresent(it -> copy.detach(() -> calls.run(CallSite.STORAGE, CLOSES_WITHIN, it::close)));
+    former.ifPresent(
+        it -> copy.detach(() -> calls.run(CallSite.STORAGE, CLOSES_WITHIN, it::close)));
   }
 
   /** Closes the storage permanently. */

@@ -74,7 +74,8 @@ public final class CurrentTerm {
 
   /** Lets an election end the term when another master would lead better. */
   public void offerTo(Succession succession) {
-    succession.handOverWith(first -> term.ifPresent(now -> now.endAfter(first, EndReason.SLOW_DISK)));
+    succession.handOverWith(
+        first -> term.ifPresent(now -> now.endAfter(first, EndReason.SLOW_DISK)));
     succession.leaveLeadWith(
         first -> term.ifPresent(now -> now.endAfter(first, EndReason.ANOTHER_DIRECTORY)));
   }

@@ -26,7 +26,8 @@ import java.util.concurrent.TimeoutException;
  *
  * @param explanation a sentence without a full stop
  */
-public record EndReason(Reason reason, String explanation, Remedy remedy, Optional<Throwable> cause) {
+public record EndReason(
+    Reason reason, String explanation, Remedy remedy, Optional<Throwable> cause) {
   /** How to recover. */
   public enum Remedy {
     /** The end was requested. */

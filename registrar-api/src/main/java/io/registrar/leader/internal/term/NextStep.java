@@ -38,9 +38,11 @@ public record NextStep(boolean awaitsDirectory, Action action) {
       return new NextStep(false, remedy == Remedy.STAND_BY ? Action.PAUSE : Action.FOLLOW_MOVE);
     }
     Displaced displaced = look.get();
-    boolean retries = why.standsByAgain(displaced == Displaced.NONE ? choice : AfterLostLead.STANDBY);
+    boolean retries =
+        why.standsByAgain(displaced == Displaced.NONE ? choice : AfterLostLead.STANDBY);
     boolean needsNoDirectory = retries && isRemote && displaced == Displaced.WORK_DIRECTORY;
     Action retry = remedy == Remedy.OPEN_AGAIN ? Action.REOPEN : Action.PAUSE;
-    return new NextStep(displaced != Displaced.NONE && !needsNoDirectory, retries ? retry : Action.END);
+    return new NextStep(
+        displaced != Displaced.NONE && !needsNoDirectory, retries ? retry : Action.END);
   }
 }

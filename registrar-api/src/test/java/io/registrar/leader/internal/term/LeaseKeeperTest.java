@@ -98,8 +98,7 @@ class LeaseKeeperTest {
           return election.campaign(SELF, within);
         };
     own.complete(
-        new LeaseKeeper(
-            election.campaign(SELF, MOST).orElseThrow(), overtaken, MOST, after(400)));
+        new LeaseKeeper(election.campaign(SELF, MOST).orElseThrow(), overtaken, MOST, after(400)));
     own.join().startMonitoring();
     memory.letLeaseRunOut();
 

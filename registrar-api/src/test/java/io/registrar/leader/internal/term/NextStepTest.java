@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderEnd.Reason;
+import io.registrar.leader.internal.term.EndReason.Remedy;
 import io.registrar.leader.internal.term.NextStep.Action;
 import io.registrar.leader.internal.term.NextStep.Displaced;
-import io.registrar.leader.internal.term.EndReason.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -22,7 +22,8 @@ class WordlessCauseTest {
   @Test
   void fromAStorageOrItsElection() {
     var wordless = new UnsupportedOperationException();
-    assertThat(EndReason.notOpened(wordless).explanation()).endsWith("UnsupportedOperationException");
+    assertThat(EndReason.notOpened(wordless).explanation())
+        .endsWith("UnsupportedOperationException");
     assertThat(EndReason.notElected(wordless).explanation())
         .endsWith("UnsupportedOperationException");
   }

@@ -2,10 +2,10 @@ package io.registrar.campaign;
 
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Conversation;
+import io.registrar.campaign.cluster.EndReason;
 import io.registrar.campaign.cluster.Engine;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.campaign.cluster.Master;
-import io.registrar.campaign.cluster.EndReason;
 import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 import java.util.List;

@@ -71,7 +71,10 @@ public final class InternalLinks {
         Stream.of(type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getMethods());
     return Stream.concat(
         fields,
-        callable.flatMap(Stream::of).filter(InternalLinks::isVisible).map(InternalLinks::signature));
+        callable
+            .flatMap(Stream::of)
+            .filter(InternalLinks::isVisible)
+            .map(InternalLinks::signature));
   }
 
   private static boolean isVisible(Member member) {
@@ -94,7 +97,10 @@ public final class InternalLinks {
     arguments.addAll(classesOf(jar));
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
-    if (ToolProvider.findFirst("javap").orElseThrow().run(out, out, arguments.toArray(String[]::new)) != 0) {
+    if (ToolProvider.findFirst("javap")
+            .orElseThrow()
+            .run(out, out, arguments.toArray(String[]::new))
+        != 0) {
       throw new IOException("javap cannot read " + jar);
     }
     return text.toString();

@@ -27,7 +27,12 @@ class InternalLinksTest {
     String descriptor = ":(Ljava/lang/Throwable;)Ljava/lang/String;";
 
     assertThat(InternalLinks.resolves(causes + ".message" + descriptor)).isTrue();
-    assertThat(List.of(causes + "2", causes + ".text" + descriptor, causes + ".message:()V", causes + ".name" + descriptor))
+    assertThat(
+            List.of(
+                causes + "2",
+                causes + ".text" + descriptor,
+                causes + ".message:()V",
+                causes + ".name" + descriptor))
         .noneMatch(InternalLinks::resolves);
   }
 }

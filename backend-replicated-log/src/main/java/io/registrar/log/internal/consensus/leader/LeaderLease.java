@@ -2,8 +2,8 @@ package io.registrar.log.internal.consensus.leader;
 
 import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
-import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.HeldLease;
+import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestId;
 import java.util.List;
 import java.util.Optional;

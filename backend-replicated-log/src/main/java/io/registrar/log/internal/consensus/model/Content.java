@@ -1,8 +1,8 @@
 package io.registrar.log.internal.consensus.model;
 
 import io.registrar.log.internal.consensus.state.EntryRules;
-import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.ReplicaLimits;
 import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.internal.consensus.wire.ValueCodec;
 import io.registrar.log.internal.consensus.wire.WireReader;
@@ -17,7 +17,10 @@ import io.registrar.log.paxos.Position;
  * that all agree on which entries take effect.
  */
 public sealed interface Content {
-  /** The largest payload that any codec reads, in bytes; {@link ReplicaLimits} sets the working limit. */
+  /**
+   * The largest payload that any codec reads, in bytes; {@link ReplicaLimits} sets the working
+   * limit.
+   */
   int MAX_PAYLOAD_BYTES = 64 << 20;
 
   /** The longest owner, in bytes. */

@@ -45,7 +45,8 @@ public record ReplicaConfig(
 
   /** The defaults for a replica among these members. */
   public static ReplicaConfig of(MemberId self, SortedSet<MemberId> members) {
-    return new ReplicaConfig(self, members, Timing.DEFAULT, ReplicaLimits.DEFAULT, ProtocolVersion.NEWEST);
+    return new ReplicaConfig(
+        self, members, Timing.DEFAULT, ReplicaLimits.DEFAULT, ProtocolVersion.NEWEST);
   }
 
   /**

@@ -55,7 +55,8 @@ final class TermReports {
   }
 
   synchronized void exited() {
-    end.complete(new EndReason(judges.history().now(), LeaderEnd.Reason.FAULT, "its process ended"));
+    end.complete(
+        new EndReason(judges.history().now(), LeaderEnd.Reason.FAULT, "its process ended"));
     judges.deposed().ends(master);
   }
 
