@@ -32,7 +32,8 @@ public final class MajorityHost {
       Path root = Path.of(words[4]);
       List<Integer> ports = List.of(words).subList(1, 4).stream().map(Integer::valueOf).toList();
       if (words[0].equals("open")) {
-        running.put(root, List.of(open(root, 2, ports), open(root, 3, ports)));
+        running.put(
+            root, List.of(open(root, 2, ports.get(1), ports), open(root, 3, ports.get(2), ports)));
       } else {
         running.remove(root).forEach(LogStorage::close);
       }
@@ -42,11 +43,12 @@ public final class MajorityHost {
   }
 
   /** Opens a member that knows the three by these ports alone. */
-  static LogStorage open(Path root, int id, List<Integer> ports) throws StorageException {
+  static LogStorage open(Path root, int id, int listen, List<Integer> ports)
+      throws StorageException {
     Map<MemberId, InetSocketAddress> routes = new TreeMap<>();
     for (int to = 1; to <= 3; to++) {
       routes.put(new MemberId(to), Switchboard.local(ports.get(to - 1)));
     }
-    return StallableEnsemble.openPinned(root, id, routes);
+    return StallableEnsemble.openPinned(root, id, Switchboard.local(listen), routes);
   }
 }

@@ -120,8 +120,9 @@ public final class RestartableMajority implements Faults.RestartableEngine {
     tellHost("open", hosted);
     Switchboard second = Switchboard.line(two);
     Switchboard third = Switchboard.line(three);
-    LogStorage first =
-        MajorityHost.open(root, 1, List.of(FreePorts.next(), second.port(), third.port()));
+    // A new member refuses a caller with whose list it has no address in common.
+    List<Integer> ports = List.of(deadEnd.port(), second.port(), third.port());
+    LogStorage first = MajorityHost.open(root, 1, FreePorts.next(), ports);
     second.route(Optional.of(address()));
     third.route(Optional.of(address()));
     return new Log(first, second, third, hosted, new AtomicInteger());

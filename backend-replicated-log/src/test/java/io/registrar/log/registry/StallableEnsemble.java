@@ -116,8 +116,13 @@ public final class StallableEnsemble implements Faults.ReplicatedEngine {
   /** Opens a member that keeps to these routes, and listens at its own. */
   static LogStorage openPinned(Path root, int id, Map<MemberId, InetSocketAddress> routes)
       throws StorageException {
-    LogStorage member =
-        TestEnsemble.open(root, Pace.DEFAULT, id, routes.get(new MemberId(id)), routes);
+    return openPinned(root, id, routes.get(new MemberId(id)), routes);
+  }
+
+  static LogStorage openPinned(
+      Path root, int id, InetSocketAddress listen, Map<MemberId, InetSocketAddress> routes)
+      throws StorageException {
+    LogStorage member = TestEnsemble.open(root, Pace.DEFAULT, id, listen, routes);
     AddressBook book = member.log().peers().addresses();
     routes.forEach((to, route) -> book.merge(to, new AddressBook.DatedAddress(route, PINNED)));
     return member;

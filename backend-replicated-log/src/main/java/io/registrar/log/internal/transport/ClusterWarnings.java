@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Words what {@link ClusterCheck} finds, and keeps it while it holds. A refusal is also sent to the
+ * Words what {@link JoinCheck} finds, and keeps it while it holds. A refusal is also sent to the
  * peer, so its text names both members. Thread-safe.
  */
 final class ClusterWarnings {

@@ -27,7 +27,7 @@ final class PeerConnections {
   final NetworkOptions options;
   final AddressBook book;
   final NetworkMeter meter;
-  final ClusterCheck cluster;
+  final JoinCheck cluster;
   private final Supplier<PeerIdentity> self;
   private final HelloCheck helloCheck;
   private final PeerNetwork.Receiver receiver;
@@ -39,7 +39,7 @@ final class PeerConnections {
       AddressBook book,
       NetworkMeter meter,
       Supplier<PeerIdentity> self,
-      ClusterCheck cluster,
+      JoinCheck cluster,
       PeerNetwork.Receiver receiver,
       ConnectionThreads threads) {
     this.options = options;

@@ -58,7 +58,7 @@ final class PeerHandshake {
 
   /**
    * A refused caller without a log still gets a hello, without addresses. It needs that for its own
-   * {@link ClusterCheck}: to report another name, or to recognize this member's call.
+   * {@link JoinCheck}: to report another name, or to recognize this member's call.
    */
   private void checkCluster(Hello hello, Socket accepted, Connection connection)
       throws IOException, ConnectionRejectedException {

@@ -46,7 +46,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
   private final ScheduledExecutorService timer;
   private final ConnectionLimiter limiter;
   private final ClusterWarnings warnings;
-  private final ClusterCheck cluster;
+  private final JoinCheck cluster;
   private @Nullable ClientHandler requests;
   private volatile @Nullable ClientHandshake clients;
   private @Nullable PeerServer server;
@@ -87,7 +87,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     // A caller that waits for look-ups must still get its answer in time.
     AddressComparison comparison =
         new AddressComparison(resolver, threads, options.timing().hello().dividedBy(3));
-    this.cluster = new ClusterCheck(affiliation, self, book, comparison, warnings);
+    this.cluster = new JoinCheck(affiliation, self, book, comparison, warnings);
   }
 
   /**

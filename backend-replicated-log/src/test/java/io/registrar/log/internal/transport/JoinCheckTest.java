@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member without a log connects only with the cluster that its own options name. */
 @Timeout(120)
-class ClusterCheckTest {
+class JoinCheckTest {
   private static final Optional<EnsembleId> LOG = Optional.of(TestPeer.OURS);
   private static final Optional<EnsembleId> NO_LOG = Optional.empty();
 
@@ -225,8 +225,8 @@ class ClusterCheckTest {
     var book = new AddressBook();
     MemberAddress.readMembers(ours).forEach(book::put);
     ConnectionThreads threads = new ConnectionThreads("look-ups");
-    ClusterCheck check =
-        new ClusterCheck(
+    JoinCheck check =
+        new JoinCheck(
             ClusterIdentity.NONE,
             () -> new PeerIdentity(member(3), NO_LOG),
             book,

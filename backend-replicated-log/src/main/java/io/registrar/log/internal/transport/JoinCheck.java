@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  *       each other through tunnels have no address in common.
  * </ol>
  */
-final class ClusterCheck {
+final class JoinCheck {
   private final ClusterIdentity affiliation;
   private final Supplier<PeerIdentity> self;
   private final AddressBook book;
@@ -37,7 +37,7 @@ final class ClusterCheck {
   /** Who last answered a dial while this member had no log (rule 4). */
   private final Map<MemberId, Member> answered = new ConcurrentHashMap<>();
 
-  ClusterCheck(
+  JoinCheck(
       ClusterIdentity affiliation,
       Supplier<PeerIdentity> self,
       AddressBook book,
