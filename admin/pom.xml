@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.registrar.admin</module.name>
-    <test.jvms>2</test.jvms>
   </properties>
 
   <dependencies>

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One process at a time has a directory. */
+@Tag("slow")
 class StoreLockTest {
   @TempDir Path home;
 
@@ -101,7 +102,6 @@ class StoreLockTest {
   }
 
   @Test
-  @Tag("slow")
   void anotherProcessIsNamedAndFreesTheDirectoryWhenItDies() throws Exception {
     try (ChildJvm first = ChildJvm.start(Holder.class, Duration.ofMinutes(2), home.toString())) {
       first.await("open NONE");

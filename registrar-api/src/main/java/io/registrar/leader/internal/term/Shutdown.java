@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -73,7 +74,12 @@ public final class Shutdown {
   void awaitHolds(TermShutdown ending) {
     Duration before = spent();
     long begun = System.nanoTime();
-    ending.awaitHolds().join();
+    CompletableFuture<Boolean> holds = ending.awaitHolds();
+    CountDownLatch ended = new CountDownLatch(1);
+    holds.thenRun(ended::countDown);
+    if (!Uninterruptibly.await(Deadline.after(TermShutdown.FOR_HOLDS), ended::await)) {
+      holds.complete(false); // a stop must not depend on the timer's thread
+    }
     Duration waited = Duration.ofNanos(System.nanoTime() - begun);
     synchronized (this) {
       held = longer(held, waited);

@@ -2,10 +2,10 @@ package io.registrar.campaign;
 
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Conversation;
-import io.registrar.campaign.cluster.EndReason;
 import io.registrar.campaign.cluster.Engine;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.campaign.cluster.Master;
+import io.registrar.campaign.cluster.TermEnd;
 import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 import java.util.List;
@@ -29,19 +29,19 @@ record HungLeader(Striker striker, Random random) {
 
   /** Blocks until all is healed. */
   void run(Master leader, Conversation term) {
-    Optional<EndReason> end = hang(leader, term);
+    Optional<TermEnd> end = hang(leader, term);
     // The log hands over once in ten minutes, so a second hang can only end with the lease.
-    if (end.filter(EndReason::isHandOver).isPresent() && leadsAgain(leader)) {
+    if (end.filter(TermEnd::isHandOver).isPresent() && leadsAgain(leader)) {
       hang(leader, term);
     }
   }
 
-  private Optional<EndReason> hang(Master leader, Conversation term) {
+  private Optional<TermEnd> hang(Master leader, Conversation term) {
     Cluster cluster = striker.cluster();
     Schedule schedule = striker.schedule();
     List<Machine> victim = List.of(leader.machine());
     boolean alone = cluster.masters().size() == 1;
-    CompletableFuture<EndReason> end = term.termEnd();
+    CompletableFuture<TermEnd> end = term.termEnd();
     CompletableFuture<?> over =
         end.copy()
             .completeOnTimeout(

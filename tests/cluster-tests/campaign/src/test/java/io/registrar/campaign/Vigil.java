@@ -5,8 +5,8 @@ import io.registrar.campaign.check.History;
 import io.registrar.campaign.check.Violation;
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Conversation;
-import io.registrar.campaign.cluster.EndReason;
 import io.registrar.campaign.cluster.Master;
+import io.registrar.campaign.cluster.TermEnd;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class Vigil {
   private final Delays delays;
   private final Schedule schedule;
   private final Master leader;
-  private final CompletableFuture<EndReason> end;
+  private final CompletableFuture<TermEnd> end;
   private final List<Conversation> sound;
   private final List<String> processes;
   private final boolean needsAll;
@@ -90,7 +90,7 @@ final class Vigil {
         + " ms";
   }
 
-  private Verdict judge(EndReason how) {
+  private Verdict judge(TermEnd how) {
     if (how.isHandOver()) {
       return Verdict.HANDED_OVER;
     }

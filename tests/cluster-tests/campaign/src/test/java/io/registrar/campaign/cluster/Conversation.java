@@ -152,7 +152,7 @@ public final class Conversation {
   }
 
   /** Of its latest term. */
-  public CompletableFuture<EndReason> termEnd() {
+  public CompletableFuture<TermEnd> termEnd() {
     return terms.end();
   }
 

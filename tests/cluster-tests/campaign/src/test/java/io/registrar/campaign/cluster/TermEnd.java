@@ -7,7 +7,7 @@ import io.registrar.leader.LeaderEnd;
  *
  * @param at on the history's scale
  */
-public record EndReason(long at, LeaderEnd.Reason reason, String explanation) {
+public record TermEnd(long at, LeaderEnd.Reason reason, String explanation) {
   public boolean isHandOver() {
     return reason == LeaderEnd.Reason.RESIGNED;
   }

@@ -16,8 +16,8 @@ final class TermReports {
 
   private final String master;
   private final Judges judges;
-  private CompletableFuture<EndReason> end =
-      CompletableFuture.completedFuture(new EndReason(0, LeaderEnd.Reason.CLOSED, "it never led"));
+  private CompletableFuture<TermEnd> end =
+      CompletableFuture.completedFuture(new TermEnd(0, LeaderEnd.Reason.CLOSED, "it never led"));
   private long lastPulse = -1;
 
   TermReports(String master, Judges judges) {
@@ -26,7 +26,7 @@ final class TermReports {
   }
 
   /** Of the latest term. */
-  synchronized CompletableFuture<EndReason> end() {
+  synchronized CompletableFuture<TermEnd> end() {
     return end;
   }
 
@@ -44,7 +44,7 @@ final class TermReports {
   synchronized void ends(String report) {
     String[] parts = report.split(" ", 3);
     long at = pulse(parts[0]);
-    end.complete(new EndReason(at, LeaderEnd.Reason.valueOf(parts[1]), parts[2]));
+    end.complete(new TermEnd(at, LeaderEnd.Reason.valueOf(parts[1]), parts[2]));
   }
 
   /** Its health does not say that it leads. */
@@ -55,8 +55,7 @@ final class TermReports {
   }
 
   synchronized void exited() {
-    end.complete(
-        new EndReason(judges.history().now(), LeaderEnd.Reason.FAULT, "its process ended"));
+    end.complete(new TermEnd(judges.history().now(), LeaderEnd.Reason.FAULT, "its process ended"));
     judges.deposed().ends(master);
   }
 
