@@ -20,12 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Connections from which nothing comes any more, while the server answers new ones. */
 @Tag("slow")
-@Execution(ExecutionMode.CONCURRENT)
 class SilentConnectionTest {
   /** The connection that polls the lease; a candidate's others come and go. */
   private static final String WAITING =
