@@ -2,6 +2,7 @@ package io.registrar.tck.network;
 
 import io.registrar.spi.DamagedException;
 import io.registrar.tck.fault.internal.Judged;
+import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.tck.history.Finding;
 import java.util.List;
 
@@ -87,14 +88,20 @@ record Combination(
     if (!(why instanceof AssertionError)) {
       return new Finding("7.3", "a call ended in " + why).initCause(why);
     }
+    boolean ofAnotherCall = call != SpiCall.OPEN && call != SpiCall.SESSION_CLOSE;
+    if (ofAnotherCall
+        && interference.visits()
+        && why instanceof Finding found
+        && !TooLate.explains(found)) {
+      // The other tests make this call without a visit, and so find the faults that need none.
+      return found.of("6.2, " + String.join(", ", found.rules()));
+    }
     if (!(why instanceof Finding finding) || !isASymptom(finding)) {
       return why;
     }
     if (call == SpiCall.OPEN || call == SpiCall.SESSION_CLOSE) {
       // These calls return no data, so any damage that they do shows up in other calls.
       return finding.of("6.2");
-    } else if (interference.visits()) {
-      return finding.of("6.2, " + String.join(", ", finding.rules()));
     }
     // A commit request that arrives after the call has returned also shows up in other calls.
     boolean late = state.holdsARequest() || (call.isACommit() && fault.outlastsTheCall());
