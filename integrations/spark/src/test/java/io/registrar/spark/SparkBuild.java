@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 enum SparkBuild {
   NEWEST("home", "2.13"),
   V3_5_SCALA_2_12("home/3.5_2.12", "2.12"),
-  /** Its jars are listed only under {@code -Pfull}, like those of the next. */
+  /** Its jars are listed only under {@code -Plong}, like those of the next. */
   V3_5_SCALA_2_13("home/3.5_2.13", "2.13"),
   V4_0("home/4.0_2.13", "2.13");
 
