@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.login.DrawnSecret;
 import io.registrar.record.SetAside;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.admin.internal.http.JettyErrors;
+import io.registrar.fixture.net.Requests;
 import io.registrar.memory.SharedMemory;
-import io.registrar.tck.fault.internal.Requests;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.registrar.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.registrar.tck.fault.internal.FreePorts;
+import io.registrar.fixture.net.FreePorts;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.registrar.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.Requests;
 import io.registrar.leader.LeaderElector;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.RecordType;
-import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.internal.edit.Verbatim;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
@@ -18,7 +19,6 @@ import io.registrar.record.SetAside;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -72,7 +72,9 @@ class ChangingUserTest {
   private void writeAndUpgrade(String user) throws StorageException {
     JdbcStorageProvider next =
         new JdbcStorageProvider(
-            address -> new PostgresDialect(address.url(), TableUpgradeTest.nextTables()).address());
+            address ->
+                new PostgresDialect(address.url(), TableUpgradeTest.nextTables(), Map.of())
+                    .address());
     try (Storage storage = next.open(database.settings(Map.of("jdbc_user", user)), TIMEOUT)) {
       TestDatabase.lead(storage).commit(TestDatabase.put("a", "1"), TIMEOUT);
       storage.upgrade(2, TIMEOUT);

@@ -9,6 +9,7 @@ import io.registrar.jdbc.internal.postgres.TableVersion;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -77,7 +78,7 @@ class GeneratedRightsTest {
       others.add(roles.role(options));
     }
     String mender = roles.role("createrole"); // no superuser, as on a managed service
-    PostgresDialect dialect = new PostgresDialect(database.url(), TableVersion.ALL);
+    PostgresDialect dialect = new PostgresDialect(database.url(), TableVersion.ALL, Map.of());
     try (Handle handle = Jdbi.open(database.server().connect(database.name()))) {
       admin = handle;
       admin.execute("create view stacked as table registrar_record_text");

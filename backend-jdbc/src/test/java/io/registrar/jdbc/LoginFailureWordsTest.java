@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +59,10 @@ class LoginFailureWordsTest {
         System.out.println("kind none");
       } catch (SQLException e) {
         System.out.println(
-            "kind " + new PostgresDialect(url, TableVersion.ALL).kindOf(e) + " " + e.getSQLState());
+            "kind "
+                + new PostgresDialect(url, TableVersion.ALL, Map.of()).kindOf(e)
+                + " "
+                + e.getSQLState());
       }
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
@@ -11,7 +12,6 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

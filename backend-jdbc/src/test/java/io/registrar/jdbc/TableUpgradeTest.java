@@ -31,7 +31,7 @@ class TableUpgradeTest {
 
   private final JdbcStorageProvider next =
       new JdbcStorageProvider(
-          address -> new PostgresDialect(address.url(), nextTables()).address());
+          address -> new PostgresDialect(address.url(), nextTables(), Map.of()).address());
   private final TestDatabase database;
 
   TableUpgradeTest() throws Exception {

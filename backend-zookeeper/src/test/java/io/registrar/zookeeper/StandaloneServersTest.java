@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.spi.Candidate;
@@ -15,7 +16,6 @@ import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.TcpProxy;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -4,6 +4,7 @@ import static io.registrar.fixture.tls.CertificateAuthority.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.fixture.zookeeper.ServerProcess;
 import io.registrar.spi.RegistryName;
@@ -13,7 +14,6 @@ import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package io.registrar.log.registry;
 
 import static io.registrar.log.registry.TestEnsemble.CALL;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSettings;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -9,7 +10,6 @@ import io.registrar.spi.StorageSettings;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.ChildJvm;
-import io.registrar.tck.fault.internal.FreePorts;
 import io.registrar.testing.ForwardingStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;
@@ -13,7 +14,6 @@ import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
-import io.registrar.tck.fault.internal.FreePorts;
 import io.registrar.testing.ForwardingStorage;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.SingleVerb;
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
@@ -15,7 +16,6 @@ import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.tck.fault.FileDamage;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

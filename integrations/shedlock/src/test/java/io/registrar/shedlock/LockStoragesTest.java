@@ -7,11 +7,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.leader.LeaderElector;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

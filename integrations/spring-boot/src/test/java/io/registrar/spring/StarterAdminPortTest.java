@@ -2,9 +2,9 @@ package io.registrar.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.FreePorts;
+import io.registrar.fixture.net.Requests;
 import io.registrar.login.DrawnSecret;
-import io.registrar.tck.fault.internal.FreePorts;
-import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.registrar.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.registrar.tck.fault.internal.Requests;
+import io.registrar.fixture.net.Requests;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.registrar.spring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.tck.fault.internal.Requests;
+import io.registrar.fixture.net.Requests;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;

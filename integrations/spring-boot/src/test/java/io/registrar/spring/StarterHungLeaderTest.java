@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.net.FreePorts;
+import io.registrar.fixture.net.Requests;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
-import io.registrar.tck.fault.internal.FreePorts;
-import io.registrar.tck.fault.internal.Requests;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

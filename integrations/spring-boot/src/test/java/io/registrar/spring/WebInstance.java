@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
+import io.registrar.fixture.net.FreePorts;
+import io.registrar.fixture.net.Requests;
 import io.registrar.leader.LeaderElector;
-import io.registrar.tck.fault.internal.FreePorts;
-import io.registrar.tck.fault.internal.Requests;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

@@ -57,11 +57,6 @@ public final class VerifyingReader {
         : options.fetchTimeout();
   }
 
-  /** Reads all records. */
-  public Registry read(Duration timeout) throws StorageException, UnfitRegistryException {
-    return read(timeout, version -> Optional.empty());
-  }
-
   /** Is told the version of a read of all records, before the first is decoded. */
   public interface Beginning {
     void at(long version) throws StorageException;

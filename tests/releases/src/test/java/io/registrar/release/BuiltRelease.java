@@ -1,7 +1,7 @@
 package io.registrar.release;
 
 import io.registrar.fixture.checkout.Checkout;
-import io.registrar.tck.fault.internal.ReleaseCheckout;
+import io.registrar.fixture.checkout.ReleaseCheckout;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

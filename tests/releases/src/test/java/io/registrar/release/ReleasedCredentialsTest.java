@@ -2,10 +2,10 @@ package io.registrar.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.Requests;
 import io.registrar.login.Login;
 import io.registrar.server.master.Main;
 import io.registrar.tck.fault.ChildJvm;
-import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

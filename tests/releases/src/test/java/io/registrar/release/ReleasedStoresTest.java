@@ -1,10 +1,10 @@
 package io.registrar.release;
 
 import io.registrar.Witness;
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.spi.Storage;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

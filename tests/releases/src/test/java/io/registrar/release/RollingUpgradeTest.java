@@ -2,6 +2,7 @@ package io.registrar.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
@@ -10,7 +11,6 @@ import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -9,7 +9,7 @@ import io.registrar.admin.internal.AdminPort;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.route.Extension;
-import io.registrar.tck.fault.internal.Requests;
+import io.registrar.fixture.net.Requests;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;

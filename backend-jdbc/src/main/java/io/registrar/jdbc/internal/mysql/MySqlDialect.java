@@ -39,10 +39,6 @@ public final class MySqlDialect implements Dialect {
   private final MySqlProbe probe;
   private final DatabaseAddress address;
 
-  public MySqlDialect(String text) {
-    this(text, Map.of());
-  }
-
   /**
    * @param driverProperties what the driver gets beside the URL
    * @throws IllegalArgumentException if the URL cannot be used, or no driver is there for it

@@ -43,10 +43,6 @@ public final class PostgresDialect implements Dialect {
   private final ServerClock clock = new ServerClock();
   private final Set<String> warnedOfReadOnly = ConcurrentHashMap.newKeySet();
 
-  public PostgresDialect(String url, List<TableVersion> tables) {
-    this(url, tables, Map.of());
-  }
-
   /**
    * @param tables the versions of the tables that are known, from the oldest
    * @param driverProperties what the driver gets beside the URL

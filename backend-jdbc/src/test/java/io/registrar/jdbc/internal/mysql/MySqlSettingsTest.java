@@ -120,14 +120,15 @@ class MySqlSettingsTest {
         "//h/d?password1=secret"
       })
   void aUrlThatWouldBypassTheChecksIsRefused(String url) {
-    assertThatThrownBy(() -> new MySqlDialect("jdbc:mysql:" + url))
+    assertThatThrownBy(() -> new MySqlDialect("jdbc:mysql:" + url, Map.of()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageNotContaining("secret");
   }
 
   @Test
   void theDriverSeesOneHostAtATime() {
-    MySqlDialect dialect = new MySqlDialect("jdbc:mariadb://a,[::1]:3307/d?autoReconnect=false");
+    MySqlDialect dialect =
+        new MySqlDialect("jdbc:mariadb://a,[::1]:3307/d?autoReconnect=false", Map.of());
     assertThat(dialect.address()).hasToString("a:3306,[::1]:3307/d");
     assertThat(dialect.hosts())
         .extracting(DatabaseAddress::url)

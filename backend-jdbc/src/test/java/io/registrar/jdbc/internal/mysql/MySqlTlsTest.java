@@ -29,7 +29,7 @@ class MySqlTlsTest {
         "sslMode=verify-full&sslMode=disable"
       })
   void wordsThatTheDriverWouldIgnoreAreRefused(String parameters) {
-    assertThatThrownBy(() -> new MySqlDialect("jdbc:mariadb://h/d?a=b&" + parameters))
+    assertThatThrownBy(() -> new MySqlDialect("jdbc:mariadb://h/d?a=b&" + parameters, Map.of()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll(
             parameters.split("=")[0].replace("amp;", "").strip() + " asks for TLS",
@@ -49,7 +49,7 @@ class MySqlTlsTest {
       })
   void wordsThatBothDriversFollowAreAccepted(String parameters) {
     for (String scheme : new String[] {"jdbc:mariadb:", "jdbc:mysql:"}) {
-      assertThat(new MySqlDialect(scheme + "//h/d?" + parameters).hosts().get(0).url())
+      assertThat(new MySqlDialect(scheme + "//h/d?" + parameters, Map.of()).hosts().get(0).url())
           .contains(parameters);
     }
   }

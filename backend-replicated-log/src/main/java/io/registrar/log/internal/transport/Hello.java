@@ -14,10 +14,6 @@ import java.util.Optional;
  */
 record Hello(
     PeerIdentity who, Map<MemberId, InetSocketAddress> addresses, Optional<String> registry) {
-  Hello(PeerIdentity who, Map<MemberId, InetSocketAddress> addresses) {
-    this(who, addresses, Optional.empty());
-  }
-
   /** Whether there are two names, and they differ. */
   boolean namesAnotherThan(Optional<String> name) {
     return registry.isPresent() && name.isPresent() && !registry.equals(name);

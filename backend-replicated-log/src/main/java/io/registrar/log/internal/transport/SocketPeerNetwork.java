@@ -65,10 +65,6 @@ public final class SocketPeerNetwork implements PeerNetwork {
     this(options, affiliation, self, InetAddress::getAllByName);
   }
 
-  SocketPeerNetwork(NetworkOptions options, Supplier<PeerIdentity> self) {
-    this(options, ClusterIdentity.NONE, self);
-  }
-
   SocketPeerNetwork(
       NetworkOptions options,
       ClusterIdentity affiliation,

@@ -3,6 +3,7 @@ package io.registrar.log.internal.runtime;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.log.LogCapture;
 import io.registrar.log.internal.port.MemberAddress;
@@ -11,7 +12,6 @@ import io.registrar.log.node.LogOptions;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -26,10 +26,14 @@ class FormatCompatibilityTest {
     forms.put(
         "hello",
         HelloCodec.write(
-            new Hello(new PeerIdentity(MEMBER, Optional.of(ensemble)), Map.of(NINE, ADDRESS))));
+            new Hello(
+                new PeerIdentity(MEMBER, Optional.of(ensemble)),
+                Map.of(NINE, ADDRESS),
+                Optional.empty())));
     forms.put(
         "hello-without-ensemble",
-        HelloCodec.write(new Hello(new PeerIdentity(MEMBER, Optional.empty()), Map.of())));
+        HelloCodec.write(
+            new Hello(new PeerIdentity(MEMBER, Optional.empty()), Map.of(), Optional.empty())));
     forms.put(
         "hello-with-name",
         HelloCodec.write(

@@ -2,10 +2,10 @@ package io.registrar.log.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

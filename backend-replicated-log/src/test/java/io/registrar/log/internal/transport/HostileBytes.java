@@ -61,7 +61,7 @@ public final class HostileBytes {
   private static byte[] hello() {
     Member stray = new Member(new MemberId(77), new Incarnation(1));
     PeerIdentity who = new PeerIdentity(stray, Optional.of(new EnsembleId(7, 7)));
-    byte[] hello = HelloCodec.write(new Hello(who, Map.of()));
+    byte[] hello = HelloCodec.write(new Hello(who, Map.of(), Optional.empty()));
     return packet(hello.length, Packet.Kind.HELLO.code(), hello);
   }
 

@@ -260,7 +260,8 @@ class JoinCheckTest {
   }
 
   private static Hello hello(int id, String addresses) {
-    return new Hello(new PeerIdentity(member(id), LOG), MemberAddress.readMembers(addresses));
+    return new Hello(
+        new PeerIdentity(member(id), LOG), MemberAddress.readMembers(addresses), Optional.empty());
   }
 
   private static Member member(int id) {

@@ -92,7 +92,8 @@ class LatencyTest {
   private static SocketPeerNetwork network(int id) {
     NetworkOptions options = TestPeer.options(id, 0);
     Member member = new Member(options.self(), new Incarnation(id));
-    return new SocketPeerNetwork(options, () -> new PeerIdentity(member, Optional.empty()));
+    return new SocketPeerNetwork(
+        options, ClusterIdentity.NONE, () -> new PeerIdentity(member, Optional.empty()));
   }
 
   /** A thread that sends back what it is sent. */

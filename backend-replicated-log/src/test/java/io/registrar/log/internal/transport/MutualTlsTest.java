@@ -233,7 +233,9 @@ class MutualTlsTest {
     Member member = new Member(new MemberId(1), new Incarnation(1));
     SocketPeerNetwork one =
         new SocketPeerNetwork(
-            options(1, 0).withSecurity(first), () -> new PeerIdentity(member, Optional.empty()));
+            options(1, 0).withSecurity(first),
+            ClusterIdentity.NONE,
+            () -> new PeerIdentity(member, Optional.empty()));
     one.serve((request, answer) -> answer.send(TestPeer.bytes("fine")));
     try (one) {
       one.start((from, frame) -> {});
@@ -331,6 +333,7 @@ class MutualTlsTest {
     try (SocketPeerNetwork one =
             new SocketPeerNetwork(
                 options(1, 0).withSecurity(first),
+                ClusterIdentity.NONE,
                 () -> new PeerIdentity(member, Optional.empty()));
         SocketLogClient asking =
             SocketLogClient.open(

@@ -22,7 +22,8 @@ class NetworkCodecTest {
   private static final Member MEMBER = new Member(new MemberId(65_535), new Incarnation(-1));
 
   private static Hello hello(Map<MemberId, InetSocketAddress> addresses) {
-    return new Hello(new PeerIdentity(MEMBER, Optional.of(TestPeer.OURS)), addresses);
+    return new Hello(
+        new PeerIdentity(MEMBER, Optional.of(TestPeer.OURS)), addresses, Optional.empty());
   }
 
   @Test
@@ -33,7 +34,7 @@ class NetworkCodecTest {
                 new MemberId(1), InetSocketAddress.createUnresolved("host.example", 65_535),
                 new MemberId(2), InetSocketAddress.createUnresolved("2001:db8::1", 1)));
     assertThat(HelloCodec.read(HelloCodec.write(full))).isEqualTo(full);
-    Hello empty = new Hello(new PeerIdentity(MEMBER, Optional.empty()), Map.of());
+    Hello empty = new Hello(new PeerIdentity(MEMBER, Optional.empty()), Map.of(), Optional.empty());
     assertThat(HelloCodec.read(HelloCodec.write(empty))).isEqualTo(empty);
   }
 

@@ -34,7 +34,8 @@ final class RogueDialer {
   static Packet hello(int id) {
     Member member = new Member(new MemberId(id), new Incarnation(1));
     PeerIdentity who = new PeerIdentity(member, Optional.of(TestPeer.OURS));
-    return new Packet(Packet.Kind.HELLO, Bytes.of(HelloCodec.write(new Hello(who, Map.of()))));
+    return new Packet(
+        Packet.Kind.HELLO, Bytes.of(HelloCodec.write(new Hello(who, Map.of(), Optional.empty()))));
   }
 
   /**

@@ -37,6 +37,7 @@ class SocketLogClientTest {
     SocketPeerNetwork network =
         new SocketPeerNetwork(
             TestPeer.limited(TestPeer.options(1, 0), limits),
+            ClusterIdentity.NONE,
             () -> new PeerIdentity(new Member(SELF, new Incarnation(1)), Optional.empty()));
     network.serve(requests);
     network.start((from, frame) -> {});

@@ -278,7 +278,8 @@ class SocketPeerNetworkTest {
       InetSocketAddress here = TestPeer.loopback(port.getLocalPort());
       PeerIdentity who =
           new PeerIdentity(second, Optional.of(same ? TestPeer.OURS : new EnsembleId(2, 2)));
-      Bytes hello = Bytes.of(HelloCodec.write(new Hello(who, Map.of(third, here))));
+      Bytes hello =
+          Bytes.of(HelloCodec.write(new Hello(who, Map.of(third, here), Optional.empty())));
       if (dials) {
         one.network.addresses().put(second.id(), here);
       }

@@ -2,9 +2,9 @@ package io.registrar.example.flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -4,12 +4,12 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.checkout.Checkout;
+import io.registrar.fixture.net.Requests;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

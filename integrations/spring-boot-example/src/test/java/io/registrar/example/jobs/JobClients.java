@@ -2,7 +2,7 @@ package io.registrar.example.jobs;
 
 import static org.awaitility.Awaitility.await;
 
-import io.registrar.tck.fault.internal.Requests;
+import io.registrar.fixture.net.Requests;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;

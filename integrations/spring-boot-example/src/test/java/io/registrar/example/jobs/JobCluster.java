@@ -2,11 +2,11 @@ package io.registrar.example.jobs;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.registrar.fixture.net.Requests;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
-import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package io.registrar.example.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.net.FreePorts;
+import io.registrar.fixture.net.Requests;
 import io.registrar.fixture.process.Ports;
 import io.registrar.leader.LeaderElector;
-import io.registrar.tck.fault.internal.FreePorts;
-import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

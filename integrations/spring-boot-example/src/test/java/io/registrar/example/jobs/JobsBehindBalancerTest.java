@@ -3,10 +3,10 @@ package io.registrar.example.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.fixture.net.Requests;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.process.Program;
 import io.registrar.fixture.sql.MySqlServer;
-import io.registrar.tck.fault.internal.Requests;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

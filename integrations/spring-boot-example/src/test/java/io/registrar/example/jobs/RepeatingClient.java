@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.registrar.tck.fault.internal.Requests;
+import io.registrar.fixture.net.Requests;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;

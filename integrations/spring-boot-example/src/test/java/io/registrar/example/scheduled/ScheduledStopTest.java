@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.context.SmartLifecycle.DEFAULT_PHASE;
 
 import io.registrar.Registrar;
+import io.registrar.fixture.net.Requests;
 import io.registrar.leader.LeaderElector;
-import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;

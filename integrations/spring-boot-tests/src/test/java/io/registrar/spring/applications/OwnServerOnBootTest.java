@@ -2,9 +2,9 @@ package io.registrar.spring.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.FreePorts;
+import io.registrar.fixture.net.Requests;
 import io.registrar.tck.fault.ChildJvm;
-import io.registrar.tck.fault.internal.FreePorts;
-import io.registrar.tck.fault.internal.Requests;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

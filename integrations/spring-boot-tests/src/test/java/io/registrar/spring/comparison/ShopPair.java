@@ -3,8 +3,8 @@ package io.registrar.spring.comparison;
 import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.leader.LeaderElector;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

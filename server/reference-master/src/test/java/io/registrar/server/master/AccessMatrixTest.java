@@ -2,8 +2,8 @@ package io.registrar.server.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.net.Requests;
 import io.registrar.spi.StorageCatalog;
-import io.registrar.tck.fault.internal.Requests;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

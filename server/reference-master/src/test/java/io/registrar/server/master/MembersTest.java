@@ -3,6 +3,7 @@ package io.registrar.server.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.net.Requests;
 import io.registrar.internal.Role;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.memory.InMemoryStorageProvider;
@@ -14,7 +15,6 @@ import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
-import io.registrar.tck.fault.internal.Requests;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.URI;

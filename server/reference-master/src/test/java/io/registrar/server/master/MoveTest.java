@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.registrar.Witness;
+import io.registrar.fixture.net.Requests;
 import io.registrar.spi.StorageCatalog;
-import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

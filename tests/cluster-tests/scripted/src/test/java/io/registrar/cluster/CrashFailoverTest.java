@@ -3,6 +3,8 @@ package io.registrar.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.cluster.ElectingServer.Kind;
+import io.registrar.fixture.net.FreePorts;
+import io.registrar.fixture.net.Requests;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
@@ -11,8 +13,6 @@ import io.registrar.release.Release;
 import io.registrar.server.fleet.ChildMaster;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.TcpProxy;
-import io.registrar.tck.fault.internal.FreePorts;
-import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;

@@ -1,11 +1,11 @@
 package io.registrar.cluster;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.sql.SqlServer;
 import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.tck.fault.TcpProxy;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.registrar.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.tck.fault.ChildJvm;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,11 +3,11 @@ package io.registrar.spring.internal.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.leader.LeaderElector;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spring.internal.OwnApplication;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.registrar.spring.internal.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.leader.LeaderElector;
 import io.registrar.memory.SharedMemory;
-import io.registrar.tck.fault.internal.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;

@@ -1,6 +1,6 @@
 package io.registrar.campaign.cluster;
 
-import io.registrar.tck.fault.internal.FreePorts;
+import io.registrar.fixture.net.FreePorts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.registrar.campaign.cluster;
 
-import io.registrar.tck.fault.internal.FreePorts;
+import io.registrar.fixture.net.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,9 +3,9 @@ package io.registrar.server.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.registrar.fixture.net.Requests;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.fixture.zookeeper.Quorum;
-import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

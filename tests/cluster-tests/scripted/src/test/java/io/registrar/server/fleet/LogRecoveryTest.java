@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.cli.log.LogVerb;
+import io.registrar.fixture.net.Requests;
 import io.registrar.tck.fault.FileDamage;
-import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

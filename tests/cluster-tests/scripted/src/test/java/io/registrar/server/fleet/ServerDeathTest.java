@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.fixture.net.Requests;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.login.MasterAccess;
-import io.registrar.tck.fault.internal.Requests;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
