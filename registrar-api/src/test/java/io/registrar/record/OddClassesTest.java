@@ -2,6 +2,7 @@ package io.registrar.record;
 
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.WRITE_ONLY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
@@ -136,6 +137,30 @@ class OddClassesTest {
 
   static final class Flow extends Entity {
     public Set<Task> tasks = new HashSet<>();
+  }
+
+  static class Shop {
+    private String id = "";
+
+    public String getId() {
+      return id;
+    }
+  }
+
+  /** As Hibernate's, it leaves the inherited fields empty. */
+  static final class ShopProxy extends Shop {
+    @Override
+    public String getId() {
+      return "a";
+    }
+  }
+
+  @Test
+  void theRefusalOfAProxyNamesItsClass() {
+    RecordType<Shop> type = RecordType.json("shop", Shop.class, Shop::getId);
+
+    assertThatThrownBy(() -> Records.EMPTY.with(type, new ShopProxy()))
+        .hasMessageContainingAll("'id'", "it is a ShopProxy", "put a plain Shop");
   }
 
   @Test

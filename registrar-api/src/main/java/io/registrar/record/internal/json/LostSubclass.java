@@ -44,9 +44,9 @@ record LostSubclass(Undeclared part, Class<?> base, @Nullable String field) {
     return inventory.in(field).classes.getOrDefault(type, 0);
   }
 
-  /** The first that loses data. A value that cannot be examined is not refused for that. */
+  /** The first that loses data, or explains a {@code lossy} round trip. Empty if in doubt. */
   static Optional<LostSubclass> toRefuse(
-      Object value, Object back, Class<?> declared, JsonMapping mapping, int bytes) {
+      Object value, Object back, Class<?> declared, JsonMapping mapping, int bytes, boolean lossy) {
     try {
       Shapes shapes = mapping.shapes();
       if (value.getClass() == back.getClass() && shapes.get(value.getClass()).nested().isEmpty()) {
@@ -62,6 +62,9 @@ record LostSubclass(Undeclared part, Class<?> base, @Nullable String field) {
           if (one.holdsData(slot) && kept.add(slot.field()) && !one.keeps(slot, mapping)) {
             return Optional.of(new LostSubclass(one.part, one.base, slot.field().getName()));
           }
+        }
+        if (lossy && one.part.field() == null) { // as a lazy proxy, whose own fields are empty
+          return Optional.of(one);
         }
       }
     } catch (Throwable e) { // an embedder's container may throw anything
@@ -106,8 +109,7 @@ record LostSubclass(Undeclared part, Class<?> base, @Nullable String field) {
   }
 
   String where() {
-    Field in = part.field();
-    return in == null ? "" : in.getName();
+    return part.field() == null ? "" : part.field().getName();
   }
 
   /** What is lost, and the remedy. */
