@@ -29,15 +29,11 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.ScopeType;
 
 /** The root command. To add a verb, write its class and register it here. */
 @Command(
@@ -52,10 +48,13 @@ import picocli.CommandLine.Spec;
       "  REGISTRAR_CLASSPATH   more jars, such as a third party's storage",
       "  REGISTRAR_JAVA_OPTS   more options for java, such as -Xmx1g"
     })
-final class RegistrarCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Mixin private final HelpFlag help = new HelpFlag();
+final class RegistrarCommand extends Verb {
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      scope = ScopeType.INHERIT,
+      description = "Shows this help and exits.")
+  private boolean help;
 
   @Option(names = "--version", versionHelp = true, description = "Shows the version and exits.")
   private boolean version;
@@ -98,9 +97,7 @@ final class RegistrarCommand implements Callable<Integer> {
             new SetAsideVerb(),
             new TakeBackVerb(),
             new LogVerb()));
-    tasks.put(
-        "Test a storage",
-        List.of(new TckVerb(new StorageFlags(catalog)).spec(), new CompatibilityVerb()));
+    tasks.put("Test a storage", List.of(new TckVerb(catalog).spec(), new CompatibilityVerb()));
     tasks.values().forEach(verbs -> verbs.forEach(line::addSubcommand));
     line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> byTask(help, tasks));
     return line;
@@ -129,6 +126,6 @@ final class RegistrarCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    throw new ParameterException(spec.commandLine(), "a verb is needed");
+    throw misused("a verb is needed");
   }
 }

@@ -67,7 +67,7 @@ public final class RegistryLocation {
   private String registryName = RegistryName.DEFAULT.text();
 
   private RegistryLocation(StorageCatalog catalog, CommandSpec verb) {
-    this.storage = new StorageFlags(catalog);
+    this.storage = new StorageFlags(verb, catalog);
     this.verb = verb;
     verb.addMixin("place", CommandSpec.forAnnotatedObject(this));
   }
@@ -75,7 +75,7 @@ public final class RegistryLocation {
   /** Declares the flags for a verb that needs a storage. */
   public static RegistryLocation neededBy(CommandSpec verb, StorageCatalog catalog) {
     RegistryLocation place = new RegistryLocation(catalog, verb);
-    place.storage.addTo(verb);
+    place.storage.declareRequired();
     return place;
   }
 
@@ -111,7 +111,7 @@ public final class RegistryLocation {
   /** Declares the flags for a verb whose storage is optional. */
   public static RegistryLocation takenBy(CommandSpec verb, StorageCatalog catalog) {
     RegistryLocation place = new RegistryLocation(catalog, verb);
-    place.storage.addOptionalTo(verb);
+    place.storage.declareOptional();
     return place;
   }
 

@@ -36,21 +36,17 @@ public final class RegistrySource {
   private final ConnectionFlags master = new ConnectionFlags();
   private @Nullable MasterClient latest;
 
-  private RegistrySource(CommandSpec verb, StorageCatalog catalog) {
+  /** Declares the flags for a verb. */
+  public RegistrySource(CommandSpec verb, StorageCatalog catalog) {
     this.verb = verb;
     verb.addMixin("master", CommandSpec.forAnnotatedObject(master));
     this.place = RegistryLocation.takenBy(verb, catalog);
   }
 
-  /** Declares the flags for a verb. */
-  public static RegistrySource of(CommandSpec verb, StorageCatalog catalog) {
-    return new RegistrySource(verb, catalog);
-  }
-
   /** Whether the source is a master rather than a storage. */
   public boolean isMaster() {
     if (master.isGiven() && place.isGiven()) {
-      throw misused("give --master or --registry, not both");
+      throw new ParameterException(verb.commandLine(), "give --master or --registry, not both");
     }
     return !place.isGiven();
   }
@@ -107,10 +103,6 @@ public final class RegistrySource {
 
   private static String id(String id) {
     return "id=" + URLEncoder.encode(id, StandardCharsets.UTF_8);
-  }
-
-  private ParameterException misused(String why) {
-    return new ParameterException(verb.commandLine(), why);
   }
 
   private record Opened(FileOwnership owner, Storage storage, Snapshot snapshot)

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -23,20 +22,21 @@ public final class StorageFlags {
   private static final String REGISTRY = "--registry";
 
   private final StorageCatalog catalog;
-  private @Nullable CommandSpec verb;
+  private final CommandSpec verb;
 
-  StorageFlags(StorageCatalog catalog) {
+  public StorageFlags(CommandSpec verb, StorageCatalog catalog) {
+    this.verb = verb;
     this.catalog = catalog;
   }
 
   /** Declares the flags for a verb that needs a storage. Call it once. */
-  public void addTo(CommandSpec spec) {
-    declare(spec, registry().required(true));
+  public void declareRequired() {
+    declare(registry().required(true));
   }
 
   /** Declares the flags for a verb whose storage is optional. Call it once. */
-  void addOptionalTo(CommandSpec spec) {
-    declare(spec, registry());
+  void declareOptional() {
+    declare(registry());
   }
 
   private OptionSpec.Builder registry() {
@@ -47,9 +47,8 @@ public final class StorageFlags {
         .description("The storage: " + names() + ".");
   }
 
-  private void declare(CommandSpec spec, OptionSpec.Builder registry) {
-    verb = spec;
-    spec.addOption(registry.build());
+  private void declare(OptionSpec.Builder registry) {
+    verb.addOption(registry.build());
     for (StorageProvider provider : catalog.providers()) {
       if (!provider.options().isEmpty()) {
         ArgGroupSpec.Builder group =
@@ -57,14 +56,14 @@ public final class StorageFlags {
                 .validate(false)
                 .heading("%n" + REGISTRY + "=" + provider.name() + ":%n");
         provider.options().forEach(option -> group.addArg(optionSpec(option)));
-        spec.addArgGroup(group.build());
+        verb.addArgGroup(group.build());
       }
     }
   }
 
   /** Whether a storage was chosen. */
   boolean areGiven() {
-    return verb().findOption(REGISTRY).getValue() != null;
+    return verb.findOption(REGISTRY).getValue() != null;
   }
 
   /**
@@ -74,14 +73,13 @@ public final class StorageFlags {
    * @throws CannotRunException if it was written for another version of the contract
    */
   public StorageProvider provider() throws CannotRunException {
-    CommandSpec spec = verb();
     try {
-      StorageProvider provider = catalog.named(spec.findOption(REGISTRY).getValue());
+      StorageProvider provider = catalog.named(verb.findOption(REGISTRY).getValue());
       // Parse the options now, to report an invalid one before anything is opened.
       StorageSettings.read(provider, RegistryName.DEFAULT, Path.of(""), options());
       return provider;
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), Causes.message(e), e);
+      throw new ParameterException(verb.commandLine(), Causes.message(e), e);
     } catch (IllegalStateException e) {
       throw new CannotRunException(Causes.message(e), e);
     }
@@ -92,21 +90,13 @@ public final class StorageFlags {
     Map<String, String> given = new TreeMap<>();
     for (StorageProvider provider : catalog.providers()) {
       for (StorageOption<?> option : provider.options()) {
-        String text = verb().findOption(option.toString()).getValue();
+        String text = verb.findOption(option.toString()).getValue();
         if (text != null) {
           given.put(option.name(), text);
         }
       }
     }
     return given;
-  }
-
-  private CommandSpec verb() {
-    CommandSpec spec = verb;
-    if (spec == null) {
-      throw new IllegalStateException("the flags have not been added to a verb");
-    }
-    return spec;
   }
 
   private String names() {

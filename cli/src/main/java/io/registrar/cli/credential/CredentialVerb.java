@@ -2,7 +2,7 @@ package io.registrar.cli.credential;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.HelpFlag;
+import io.registrar.cli.Verb;
 import io.registrar.internal.Role;
 import io.registrar.login.DrawnSecret;
 import io.registrar.login.Login;
@@ -10,7 +10,6 @@ import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.io.SyncFailedException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,16 +19,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** [Internal] {@code registrar credential}: adds logins to the masters' credentials file. */
 @Command(
@@ -44,13 +38,11 @@ import picocli.CommandLine.Spec;
       "Masters reload the file within two seconds. A name may have several lines, so"
           + " its old secret stays valid during a rotation; --replace removes the old lines."
     })
-public final class CredentialVerb implements Callable<Integer> {
+public final class CredentialVerb extends Verb {
   private static final String INPUT = "-";
   private static final String FOR_OTHERS = " for-others";
   private static final int MAX_PASSWORD_BYTES = 72; // bcrypt's input limit
   private static final int MIN_PASSWORD_LENGTH = 8;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
       arity = "1..*",
@@ -92,8 +84,6 @@ public final class CredentialVerb implements Callable<Integer> {
   @Option(names = "--replace", description = "Removes the existing lines for these names.")
   private boolean replace;
 
-  @Mixin private final HelpFlag help = new HelpFlag();
-
   public CredentialVerb() {}
 
   @Override
@@ -115,13 +105,12 @@ public final class CredentialVerb implements Callable<Integer> {
       for (String name : new LinkedHashSet<>(all)) {
         proofs.put(name, proof(Login.encoded(name), secrets));
       }
-      PrintWriter out = spec.commandLine().getOut();
       new MastersFile(file)
           .change(
               lines -> with(lines, proofs),
               () -> {
-                secrets.forEach(out::println);
-                return !out.checkError();
+                secrets.forEach(out()::println);
+                return !out().checkError();
               });
       return ExitStatus.OK.status();
     } catch (SyncFailedException e) {
@@ -201,9 +190,5 @@ public final class CredentialVerb implements Callable<Integer> {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     return in.lines().filter(line -> !line.isBlank()).toList();
-  }
-
-  private ParameterException misused(String why) {
-    return new ParameterException(spec.commandLine(), why);
   }
 }

@@ -2,25 +2,20 @@ package io.registrar.cli.inspect;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.HelpFlag;
 import io.registrar.cli.OutputForm;
 import io.registrar.cli.RegistrySource;
+import io.registrar.cli.Verb;
 import io.registrar.snapshot.Selection;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
-import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** A verb that reads records from a running master or a storage, and prints them. */
-abstract class InspectVerb implements Callable<Integer> {
-  private final CommandSpec spec;
+abstract class InspectVerb extends Verb {
   final RegistrySource source;
 
   @Option(
@@ -30,16 +25,8 @@ abstract class InspectVerb implements Callable<Integer> {
       description = "table, or json (one object per line). Default: ${DEFAULT-VALUE}")
   private OutputForm form = OutputForm.TABLE;
 
-  @Mixin private final HelpFlag help = new HelpFlag();
-
   InspectVerb(StorageCatalog catalog) {
-    spec = CommandSpec.forAnnotatedObject(this);
-    source = RegistrySource.of(spec, catalog);
-  }
-
-  /** The picocli model to register with the root command. */
-  public final CommandSpec spec() {
-    return spec;
+    source = new RegistrySource(buildSpec(), catalog);
   }
 
   /** The records that this verb needs. */
@@ -62,16 +49,8 @@ abstract class InspectVerb implements Callable<Integer> {
     try {
       return selection();
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+      throw new ParameterException(commandLine(), String.valueOf(e.getMessage()), e);
     }
-  }
-
-  final PrintWriter out() {
-    return spec.commandLine().getOut();
-  }
-
-  final PrintWriter err() {
-    return spec.commandLine().getErr();
   }
 
   final OutputForm form() {

@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** [Internal] {@code registrar watch}: prints changes, from a stream or else by polling. */
@@ -61,9 +60,7 @@ public final class WatchVerb extends InspectVerb {
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
     if (seconds < 1 || times < 1) {
-      throw new ParameterException(
-          spec().commandLine(),
-          "--seconds and --times must be 1 or more; got " + seconds + ", " + times);
+      throw misused("--seconds and --times must be 1 or more; got " + seconds + ", " + times);
     }
     millisLeft = TimeUnit.SECONDS.toMillis(Math.min((times - 1L) * seconds, Integer.MAX_VALUE));
     while (true) {
@@ -100,10 +97,7 @@ public final class WatchVerb extends InspectVerb {
       }
     } catch (IOException e) {
       if (!timeUp.isDone()) {
-        spec()
-            .commandLine()
-            .getErr()
-            .println("registrar watch: reconnecting: " + Causes.message(e));
+        err().println("registrar watch: reconnecting: " + Causes.message(e));
       }
     }
     millisLeft -= since == null ? 0 : (System.nanoTime() - since) / 1_000_000;

@@ -3,20 +3,17 @@ package io.registrar.cli.log;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
+import io.registrar.cli.Verb;
 import io.registrar.internal.Causes;
 import io.registrar.log.internal.LogFactory;
 import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * [Internal] {@code registrar log recover}: lets an operator make a surviving member the only
@@ -31,9 +28,7 @@ import picocli.CommandLine.Spec;
           + " use --dry-run first. If several members survive, choose the one with the highest"
           + " version."
     })
-public final class RecoverVerb implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
+public final class RecoverVerb extends Verb {
   @Parameters(paramLabel = "DIR", description = "The surviving member's log directory.")
   private Path directory = Path.of("");
 
@@ -83,9 +78,5 @@ public final class RecoverVerb implements Callable<Integer> {
     } catch (IOException e) {
       throw new CannotRunException(Causes.message(e), e);
     }
-  }
-
-  private PrintWriter out() {
-    return spec.commandLine().getOut();
   }
 }

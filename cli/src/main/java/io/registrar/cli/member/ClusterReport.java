@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -170,14 +171,9 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
     return String.format(Locale.ROOT, "%+.1fs", tenths / 10.0);
   }
 
-  /** Computes a number for a named field. */
-  private interface Measure {
-    long of(String field);
-  }
-
-  private static Optional<Long> least(JsonNode fields, Measure measure) {
+  private static Optional<Long> least(JsonNode fields, Function<String, Long> measure) {
     Stream<String> names = fields.properties().stream().map(Map.Entry::getKey);
-    return names.map(measure::of).min(Long::compare);
+    return names.map(measure).min(Long::compare);
   }
 
   /** The whole report as one object, with each master's status and the leader's member list. */

@@ -49,9 +49,7 @@ public final class LeaderVerb extends MasterVerb {
               description = "How long to wait. Default: ${DEFAULT-VALUE}")
           int seconds)
       throws CannotRunException, InterruptedException {
-    if (seconds < 1 || seconds > 3600) {
-      throw misused("transfer", "--seconds must be 1 to 3600; got " + seconds);
-    }
+    checkSeconds("transfer", seconds);
     String query =
         Optional.ofNullable(to)
             .map(named -> "?to=" + URLEncoder.encode(named, StandardCharsets.UTF_8))

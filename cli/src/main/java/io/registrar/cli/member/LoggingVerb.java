@@ -5,16 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.HelpFlag;
+import io.registrar.cli.Verb;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** [Internal] {@code registrar logging}: shows and changes a running master's log levels. */
 @Command(
@@ -24,8 +21,7 @@ import picocli.CommandLine.Spec;
       "Shows the log levels of the master at --master, or changes them until it exits.",
       "Other masters are not affected."
     })
-public final class LoggingVerb implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class LoggingVerb extends Verb {
   @Mixin private final ConnectionFlags master = new ConnectionFlags();
 
   @Parameters(
@@ -41,13 +37,11 @@ public final class LoggingVerb implements Callable<Integer> {
           "Changes only this logger and its descendants, such as io.registrar.log. Default: all")
   private @Nullable String logger;
 
-  @Mixin private final HelpFlag help = new HelpFlag();
-
   public LoggingVerb() {}
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
-    MasterClient client = master.client(spec.commandLine(), "registrar logging");
+    MasterClient client = master.client(commandLine(), "registrar logging");
     JsonNode now;
     if (level == null) {
       now = client.ask("GET", "/logging", BodyPublishers.noBody());
@@ -58,14 +52,10 @@ public final class LoggingVerb implements Callable<Integer> {
       }
       now = client.ask("PUT", "/logging", BodyPublishers.ofString(request.toString()));
     }
-    spec.commandLine().getOut().println(now.path("level").asText());
+    out().println(now.path("level").asText());
     now.path("loggers")
         .properties()
-        .forEach(
-            each ->
-                spec.commandLine()
-                    .getOut()
-                    .println(each.getKey() + " " + each.getValue().asText()));
+        .forEach(each -> out().println(each.getKey() + " " + each.getValue().asText()));
     return ExitStatus.OK.status();
   }
 }

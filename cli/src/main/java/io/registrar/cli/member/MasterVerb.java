@@ -40,4 +40,11 @@ abstract class MasterVerb extends VerbGroup {
     }
     return first.within(timeLimit);
   }
+
+  /** Refuses a {@code --seconds} that is out of range, as a usage error of the given verb. */
+  final void checkSeconds(String verb, int seconds) {
+    if (seconds < 1 || seconds > 3600) {
+      throw misused(verb, "--seconds must be 1 to 3600; got " + seconds);
+    }
+  }
 }

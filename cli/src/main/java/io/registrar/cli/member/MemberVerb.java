@@ -264,9 +264,7 @@ public final class MemberVerb extends MasterVerb {
 
   /** Checks the arguments of a change, and returns the member's id. */
   private int checked(String command, String id, int seconds) {
-    if (seconds < 1 || seconds > 3600) {
-      throw misused(command, "--seconds must be 1 to 3600; got " + seconds);
-    }
+    checkSeconds(command, seconds);
     return id(command, id);
   }
 

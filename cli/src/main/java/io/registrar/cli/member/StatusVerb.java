@@ -2,22 +2,18 @@ package io.registrar.cli.member;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.HelpFlag;
 import io.registrar.cli.OutputForm;
+import io.registrar.cli.Verb;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** [Internal] {@code registrar status}: an overview of a whole cluster, from any of its masters. */
 @Command(
@@ -30,11 +26,10 @@ import picocli.CommandLine.Spec;
           + " and lists them below the tables; two leaders or two registries, above them.",
       "With --expect it is the gate of a rollout: run it before and after each restart."
     })
-public final class StatusVerb implements Callable<Integer> {
+public final class StatusVerb extends Verb {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
   private static final long POLL_MILLIS = 1000;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final ConnectionFlags master = new ConnectionFlags();
 
   @Option(
@@ -58,15 +53,13 @@ public final class StatusVerb implements Callable<Integer> {
       description = "table, or json (a single object). Default: ${DEFAULT-VALUE}")
   private OutputForm form = OutputForm.TABLE;
 
-  @Mixin private final HelpFlag help = new HelpFlag();
-
   public StatusVerb() {}
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
     checkOptions();
     ClusterProbe probe =
-        new ClusterProbe(master.client(spec.commandLine(), "registrar status", RESPONSE_TIMEOUT));
+        new ClusterProbe(master.client(commandLine(), "registrar status", RESPONSE_TIMEOUT));
     Optional<RolloutGate> gate =
         expected == null ? Optional.empty() : Optional.of(await(probe, expected));
     Cluster cluster = gate.isPresent() ? gate.get().cluster() : probe.probe(master.given());
@@ -78,23 +71,20 @@ public final class StatusVerb implements Callable<Integer> {
     List<String> all = Stream.concat(found.stream(), decisive.stream()).distinct().toList();
     ClusterReport report = new ClusterReport(cluster, all, gate);
     if (form == OutputForm.JSON) {
-      spec.commandLine().getOut().println(report.json());
+      out().println(report.json());
     } else {
-      report.print(spec.commandLine().getOut());
+      report.print(out());
     }
     return decisive.isEmpty() ? ExitStatus.OK.status() : ExitStatus.NOT_KEPT.status();
   }
 
   private void checkOptions() {
     if (expected != null && expected < 1) {
-      throw new ParameterException(
-          spec.commandLine(), "--expect must be 1 or more; got " + expected);
+      throw misused("--expect must be 1 or more; got " + expected);
     } else if (seconds < 0) {
-      throw new ParameterException(
-          spec.commandLine(), "--seconds must be 0 or more; got " + seconds);
+      throw misused("--seconds must be 0 or more; got " + seconds);
     } else if (seconds > 0 && expected == null) {
-      throw new ParameterException(
-          spec.commandLine(), "--seconds needs --expect=N, the number of masters to wait for");
+      throw misused("--seconds needs --expect=N, the number of masters to wait for");
     }
   }
 
@@ -107,7 +97,7 @@ public final class StatusVerb implements Callable<Integer> {
       Stream<String> failures = gate.cluster().masters().stream().map(MasterReport::failure);
       Stream.concat(failures, gate.objections().stream())
           .filter(reason -> !reason.isEmpty() && told.add(reason))
-          .forEach(reason -> spec.commandLine().getErr().println("waiting: " + reason));
+          .forEach(reason -> err().println("waiting: " + reason));
       Thread.sleep(POLL_MILLIS);
       gate = new RolloutGate(probe.probe(master.given()), masters);
     }

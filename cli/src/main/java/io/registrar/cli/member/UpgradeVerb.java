@@ -46,9 +46,7 @@ public final class UpgradeVerb extends MasterVerb {
               description = "How long to wait for the storage. Default: ${DEFAULT-VALUE}")
           int seconds)
       throws CannotRunException, InterruptedException {
-    if (seconds < 1 || seconds > 3600) {
-      throw misused("finish", "--seconds must be 1 to 3600; got " + seconds);
-    }
+    checkSeconds("finish", seconds);
     JsonNode answer =
         client(RESPONSE_MARGIN.plusSeconds(seconds))
             .ask("POST", "/upgrade?seconds=" + seconds, BodyPublishers.noBody());

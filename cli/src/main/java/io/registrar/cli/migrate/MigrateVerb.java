@@ -12,9 +12,9 @@ import io.registrar.RegistryState;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
-import io.registrar.cli.HelpFlag;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
+import io.registrar.cli.Verb;
 import io.registrar.cli.member.ConnectionFlags;
 import io.registrar.internal.Sharing;
 import io.registrar.internal.TargetName;
@@ -24,19 +24,15 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
-import java.io.PrintWriter;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** [Internal] {@code registrar migrate}: moves a registry through the leader, or offline. */
 @Command(
@@ -50,10 +46,9 @@ import picocli.CommandLine.ParameterException;
       "Moves a registry to another storage. The leader copies it while serving, and then exits.",
       "With --from, moves it while no master runs, or finishes an interrupted move."
     })
-public final class MigrateVerb implements Callable<Integer> {
+public final class MigrateVerb extends Verb {
   private static final Duration MOVE_TIMEOUT = Duration.ofHours(12);
 
-  private final CommandSpec spec;
   private final StorageCatalog catalog;
   private final RegistryLocation target;
 
@@ -75,29 +70,20 @@ public final class MigrateVerb implements Callable<Integer> {
       description = "Undoes the move, unless a master has led the new storage.")
   private boolean back;
 
-  @Mixin private final HelpFlag help = new HelpFlag();
-
   public MigrateVerb(StorageCatalog catalog) {
     this.catalog = catalog;
-    spec = CommandSpec.forAnnotatedObject(this);
-    target = RegistryLocation.neededBy(spec, catalog);
-  }
-
-  /** The picocli model of this verb. */
-  public CommandSpec spec() {
-    return spec;
+    target = RegistryLocation.neededBy(buildSpec(), catalog);
   }
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
     Path flagsFile = from;
     if (flagsFile != null && keepLeading) {
-      throw new ParameterException(
-          spec.commandLine(), "--keep_leading needs a running master; omit --from");
+      throw misused("--keep_leading needs a running master; omit --from");
     } else if (flagsFile != null) {
       withoutMaster(RegistryLocation.of(flagsFile, catalog));
     } else if (back) {
-      throw new ParameterException(spec.commandLine(), "--back needs --from=FLAGS_FILE");
+      throw misused("--back needs --from=FLAGS_FILE");
     } else {
       target.checkTarget();
       ObjectNode request = target.toJson();
@@ -105,7 +91,7 @@ public final class MigrateVerb implements Callable<Integer> {
         request.put("keepLeading", true);
       }
       master
-          .client(spec.commandLine(), "registrar verify")
+          .client(commandLine(), "registrar verify")
           .askAndFollow(
               "POST",
               "/migrate",
@@ -179,7 +165,7 @@ public final class MigrateVerb implements Callable<Integer> {
       RegistryHead head = new MovedRegistry(source, destination, RegistryLocation.TIMEOUT).finish();
       out().println("the registry " + head.registry() + " is in its new storage");
     } else {
-      Progress progress = new ProgressReporter(spec.commandLine().getErr(), "sent");
+      Progress progress = new ProgressReporter(err(), "sent");
       try (Registrar registrar = Registrar.recover(source, old.options())) {
         printResult(
             new RegistryMove(destination, target.place(name), progress, RegistryLocation.TIMEOUT)
@@ -199,9 +185,5 @@ public final class MigrateVerb implements Callable<Integer> {
                 "%,d records were moved to the new storage, as registry %s",
                 moved.records(),
                 moved.registry()));
-  }
-
-  private PrintWriter out() {
-    return spec.commandLine().getOut();
   }
 }

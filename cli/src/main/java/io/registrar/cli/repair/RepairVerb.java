@@ -3,7 +3,7 @@ package io.registrar.cli.repair;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.HelpFlag;
+import io.registrar.cli.Verb;
 import io.registrar.cli.inspect.Cells;
 import io.registrar.cli.member.ConnectionFlags;
 import io.registrar.cli.member.MasterClient;
@@ -15,21 +15,16 @@ import java.net.URLEncoder;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** A verb that has a master change one record. It never opens the storage. */
-abstract class RepairVerb implements Callable<Integer> {
+abstract class RepairVerb extends Verb {
   /** A master that does not lead must win the election, and read all records twice. */
   private static final Duration ANSWERED_WITHIN = Duration.ofMinutes(3);
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(index = "0", paramLabel = "KIND", description = "The record's kind.")
   private String kind = "";
@@ -45,7 +40,6 @@ abstract class RepairVerb implements Callable<Integer> {
   private boolean dryRun;
 
   @Mixin private final ConnectionFlags master = new ConnectionFlags();
-  @Mixin private final HelpFlag help = new HelpFlag();
 
   /** Each verb declares the id, because one of them can do without it. */
   abstract @Nullable String id();
@@ -67,14 +61,12 @@ abstract class RepairVerb implements Callable<Integer> {
             + digest("replaces", replaces)
             + more
             + (dryRun ? "&dry_run=true" : "");
-    MasterClient client = master.client(spec.commandLine(), "registrar get", ANSWERED_WITHIN);
+    MasterClient client = master.client(commandLine(), "registrar get", ANSWERED_WITHIN);
     try {
       JsonNode answer = client.ask(method, path + query, body);
       print(key, answer, done);
       if (answer.has("warning")) {
-        spec.commandLine()
-            .getErr()
-            .println("warning: " + Cells.printable(answer.get("warning").asText()));
+        err().println("warning: " + Cells.printable(answer.get("warning").asText()));
       }
     } catch (CannotRunException e) {
       if (String.valueOf(e.getMessage()).startsWith("no route for ")) {
@@ -95,38 +87,38 @@ abstract class RepairVerb implements Callable<Integer> {
     try {
       return given == null ? "" : "&" + name + "=" + Digest.parse(given.strip());
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), "--" + name + ": " + e.getMessage(), e);
+      throw new ParameterException(commandLine(), "--" + name + ": " + e.getMessage(), e);
     }
   }
 
   /** The request for all unreadable records of the kind, which takes no id. */
   final UnreadableRecords unreadableOfKind() throws CannotRunException {
     if (id() != null) {
-      throw new ParameterException(spec.commandLine(), "give an ID or --unreadable, not both");
+      throw misused("give an ID or --unreadable, not both");
     }
     String expected = digest("replaces", replaces);
     return new UnreadableRecords(
-        master.client(spec.commandLine(), "registrar list", ANSWERED_WITHIN),
+        master.client(commandLine(), "registrar list", ANSWERED_WITHIN),
         kind,
         expected,
         dryRun,
-        spec.commandLine().getOut());
+        out());
   }
 
   private RecordKey key() {
     String id = id();
     if (id == null) {
-      throw new ParameterException(spec.commandLine(), "Missing required parameter: 'ID'");
+      throw misused("Missing required parameter: 'ID'");
     }
     try {
       return new RecordKey(kind, id);
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+      throw new ParameterException(commandLine(), String.valueOf(e.getMessage()), e);
     }
   }
 
   private void print(RecordKey key, JsonNode answer, String done) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (!answer.has("changes")) {
       throw new IOException("it does not say whether the record changes");
     }

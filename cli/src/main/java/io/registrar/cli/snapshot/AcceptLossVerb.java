@@ -5,23 +5,18 @@ import io.registrar.RegistryLoss;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
-import io.registrar.cli.HelpFlag;
 import io.registrar.cli.RegistryLocation;
+import io.registrar.cli.Verb;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
@@ -38,8 +33,7 @@ import picocli.CommandLine.TypeConversionException;
       "Lets all masters lead a restored or rolled-back registry that they refuse.",
       "Run it once, for a stopped master that has refused. It needs no leader, and accepts no later loss."
     })
-public final class AcceptLossVerb implements Callable<Integer> {
-  private final CommandSpec spec;
+public final class AcceptLossVerb extends Verb {
   private final StorageCatalog catalog;
   private final RegistryLocation given;
 
@@ -55,35 +49,24 @@ public final class AcceptLossVerb implements Callable<Integer> {
       description = "That master's flags file, in place of the storage's flags.")
   private @Nullable Path from;
 
-  @Mixin private final HelpFlag help = new HelpFlag();
-
   public AcceptLossVerb(StorageCatalog catalog) {
     this.catalog = catalog;
-    spec = CommandSpec.forAnnotatedObject(this);
-    given = RegistryLocation.takenBy(spec, catalog);
-  }
-
-  /** The picocli model of this verb. */
-  public CommandSpec spec() {
-    return spec;
+    given = RegistryLocation.takenBy(buildSpec(), catalog);
   }
 
   @Override
   public Integer call() throws CannotRunException {
-    int options = spec.commandLine().getParseResult().matchedOptions().size();
+    int options = commandLine().getParseResult().matchedOptions().size();
     if (from == null ? !given.isGiven() : options > 1) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "give either --from alone, or --registry with its options and --work_dir");
+      throw misused("give either --from alone, or --registry with its options and --work_dir");
     }
     RegistryLocation place = from == null ? given : RegistryLocation.of(from, catalog);
     RegistryLoss loss = Objects.requireNonNull(named);
     try (FileOwnership owner = place.preserveOwnership();
         Storage storage = place.open()) {
       Optional<RecoveryException> refusal = place.refusal(storage);
-      PrintWriter out = spec.commandLine().getOut();
       if (refusal.isEmpty() && loss.isAcceptedIn(storage, RegistryLocation.TIMEOUT)) {
-        out.println("nothing was changed: the loss " + loss + " was accepted before");
+        out().println("nothing was changed: the loss " + loss + " was accepted before");
       } else {
         requireReported(loss, refusal);
         loss.acceptIn(storage, RegistryLocation.TIMEOUT);
@@ -92,7 +75,7 @@ public final class AcceptLossVerb implements Callable<Integer> {
           throw new CannotRunException(
               "the master still refuses: " + still.get().getMessage(), null);
         }
-        out.println("the loss " + loss + " is accepted; start the masters again");
+        out().println("the loss " + loss + " is accepted; start the masters again");
       }
       return ExitStatus.OK.status();
     } catch (StorageException e) {

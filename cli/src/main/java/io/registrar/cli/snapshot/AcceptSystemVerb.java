@@ -2,8 +2,8 @@ package io.registrar.cli.snapshot;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.HelpFlag;
 import io.registrar.cli.RegistryLocation;
+import io.registrar.cli.Verb;
 import io.registrar.internal.ReplaceableServer;
 import io.registrar.internal.header.StoredRegistry;
 import io.registrar.spi.IncompatibleException;
@@ -12,13 +12,9 @@ import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** [Internal] {@code registrar accept-system}: lets running masters use a new PostgreSQL server. */
@@ -31,8 +27,7 @@ import picocli.CommandLine.Parameters;
       "Lets all masters go on after PostgreSQL was upgraded or replaced.",
       "Stop the old server for good, and run it once. The masters need no restart."
     })
-public final class AcceptSystemVerb implements Callable<Integer> {
-  private final CommandSpec spec;
+public final class AcceptSystemVerb extends Verb {
   private final StorageCatalog catalog;
   private final RegistryLocation given;
 
@@ -51,25 +46,16 @@ public final class AcceptSystemVerb implements Callable<Integer> {
       description = "A master's flags file, in place of the storage's flags.")
   private @Nullable Path from;
 
-  @Mixin private final HelpFlag help = new HelpFlag();
-
   public AcceptSystemVerb(StorageCatalog catalog) {
     this.catalog = catalog;
-    spec = CommandSpec.forAnnotatedObject(this);
-    given = RegistryLocation.takenBy(spec, catalog);
-  }
-
-  /** The picocli model of this verb. */
-  public CommandSpec spec() {
-    return spec;
+    given = RegistryLocation.takenBy(buildSpec(), catalog);
   }
 
   @Override
   public Integer call() throws CannotRunException {
-    int options = spec.commandLine().getParseResult().matchedOptions().size();
+    int options = commandLine().getParseResult().matchedOptions().size();
     if (from == null ? !given.isGiven() : options > 1) {
-      throw new ParameterException(
-          spec.commandLine(), "give either --from alone, or --registry=jdbc with its options");
+      throw misused("give either --from alone, or --registry=jdbc with its options");
     }
     RegistryLocation place = from == null ? given : RegistryLocation.of(from, catalog);
     if (!place.storageName().equals("jdbc")) {
@@ -79,7 +65,7 @@ public final class AcceptSystemVerb implements Callable<Integer> {
     try (Storage storage = place.open()) {
       boolean changed =
           ((ReplaceableServer) storage).acceptSystem(old, next, RegistryLocation.TIMEOUT);
-      PrintWriter out = spec.commandLine().getOut();
+      PrintWriter out = out();
       out.println(
           changed
               ? "the system " + next + " is accepted"

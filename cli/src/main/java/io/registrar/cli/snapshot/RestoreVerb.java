@@ -10,6 +10,7 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
+import io.registrar.cli.Verb;
 import io.registrar.disk.internal.NamedFiles;
 import io.registrar.disk.internal.OwnerOnly;
 import io.registrar.snapshot.SnapshotFile;
@@ -26,10 +27,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,8 +42,7 @@ import picocli.CommandLine.Parameters;
       "The restored registry gets a new id, so masters that know the original refuse it"
           + " unless --replace is given. Repeat the command to finish an interrupted restore."
     })
-final class RestoreVerb implements Callable<Integer> {
-  private final CommandSpec spec;
+final class RestoreVerb extends Verb {
   private final RegistryLocation place;
 
   @Parameters(paramLabel = "FILE", description = "A snapshot; - is standard input.")
@@ -68,17 +66,12 @@ final class RestoreVerb implements Callable<Integer> {
   private @Nullable RegistryLoss loss;
 
   RestoreVerb(StorageCatalog catalog) {
-    spec = CommandSpec.forAnnotatedObject(this);
-    place = RegistryLocation.neededBy(spec, catalog);
-  }
-
-  CommandSpec spec() {
-    return spec;
+    place = RegistryLocation.neededBy(buildSpec(), catalog);
   }
 
   @Override
   public Integer call() throws CannotRunException {
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     place.checkTarget();
     Path from = verified(Objects.requireNonNull(file), err);
     try (FileOwnership owner = place.preserveOwnership();
@@ -147,7 +140,7 @@ final class RestoreVerb implements Callable<Integer> {
 
   private void printResult(Imported imported, Optional<RecoveryException> refusal)
       throws CannotRunException {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     out.println(
         String.format(
             Locale.ROOT,

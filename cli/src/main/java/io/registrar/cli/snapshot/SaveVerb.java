@@ -7,6 +7,7 @@ import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistrySource;
+import io.registrar.cli.Verb;
 import io.registrar.disk.internal.NamedFiles;
 import io.registrar.internal.Causes;
 import io.registrar.snapshot.Selection;
@@ -22,14 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code registrar snapshot save}: saves a registry to a file. */
@@ -42,8 +39,7 @@ import picocli.CommandLine.Parameters;
       "Saves a consistent snapshot from a running master or directly from a storage.",
       "FILE is created or replaced only when the snapshot is complete and verified."
     })
-final class SaveVerb implements Callable<Integer> {
-  private final CommandSpec spec;
+final class SaveVerb extends Verb {
   private final RegistrySource source;
 
   @Parameters(paramLabel = "FILE", description = "The file or pipe; - is standard output.")
@@ -57,19 +53,13 @@ final class SaveVerb implements Callable<Integer> {
   private boolean salvage;
 
   SaveVerb(StorageCatalog catalog) {
-    spec = CommandSpec.forAnnotatedObject(this);
-    source = RegistrySource.of(spec, catalog);
-  }
-
-  CommandSpec spec() {
-    return spec;
+    source = new RegistrySource(buildSpec(), catalog);
   }
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
     if (salvage && source.isMaster()) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw misused(
           "--salvage reads a storage, so give --registry; to save from the leader, leave --salvage out");
     }
     Path target = Objects.requireNonNull(file);
@@ -77,10 +67,9 @@ final class SaveVerb implements Callable<Integer> {
     if (directory == null || !Files.isDirectory(directory)) {
       throw new CannotRunException(directory + " is not a directory: create it first", null);
     }
-    Progress progress = new ProgressReporter(spec.commandLine().getErr(), "saved");
+    Progress progress = new ProgressReporter(err(), "saved");
     try {
-      CommandLine line = spec.commandLine();
-      PrintWriter report = NamedFiles.isStandardOutput(target) ? line.getErr() : line.getOut();
+      PrintWriter report = NamedFiles.isStandardOutput(target) ? err() : out();
       save(target, progress, report);
       return ExitStatus.OK.status();
     } catch (StorageException e) {
@@ -104,8 +93,7 @@ final class SaveVerb implements Callable<Integer> {
     try (Snapshot snapshot = source.open(Selection.ALL)) {
       RegistryHead head = RegistryHead.of(snapshot);
       if (head.state() == RegistryState.MOVED) {
-        spec.commandLine()
-            .getErr()
+        err()
             .println(
                 "warning: this registry has moved "
                     + head.note()

@@ -2,7 +2,6 @@ package io.registrar.cli.tck;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.HelpFlag;
 import io.registrar.disk.internal.NamedFiles;
 import io.registrar.internal.Causes;
 import io.registrar.spi.StorageCatalog;
@@ -19,7 +18,6 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,8 +41,6 @@ public final class CompatibilityVerb implements Callable<Integer> {
       paramLabel = "FILE",
       description = "The file to write; replaced if it exists. - is standard output.")
   private @Nullable Path output;
-
-  @Mixin private final HelpFlag help = new HelpFlag();
 
   @Override
   public Integer call() throws CannotRunException {

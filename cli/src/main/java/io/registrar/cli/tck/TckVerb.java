@@ -2,12 +2,13 @@ package io.registrar.cli.tck;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.HelpFlag;
 import io.registrar.cli.StorageFlags;
+import io.registrar.cli.Verb;
 import io.registrar.disk.internal.NamedFiles;
 import io.registrar.internal.Causes;
 import io.registrar.spi.PathText;
 import io.registrar.spi.Storage;
+import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
 import io.registrar.tck.Faults;
@@ -20,12 +21,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -52,9 +50,8 @@ import picocli.CommandLine.ParameterException;
       "3:the storage cannot be opened, or the report cannot be written",
       "4:a rule is broken, or not every test was run"
     })
-public final class TckVerb implements Callable<Integer> {
+public final class TckVerb extends Verb {
   private final StorageFlags storage;
-  private final CommandSpec spec;
 
   @Option(
       names = "--report",
@@ -129,17 +126,9 @@ public final class TckVerb implements Callable<Integer> {
               + " The status is 4 either way.")
   private boolean failIfNotRun;
 
-  @Mixin private final HelpFlag help = new HelpFlag();
-
-  public TckVerb(StorageFlags storage) {
-    this.storage = storage;
-    spec = CommandSpec.forAnnotatedObject(this);
-    storage.addTo(spec);
-  }
-
-  /** The picocli model to register with the root command. */
-  public CommandSpec spec() {
-    return spec;
+  public TckVerb(StorageCatalog catalog) {
+    storage = new StorageFlags(buildSpec(), catalog);
+    storage.declareRequired();
   }
 
   @Override
@@ -150,11 +139,10 @@ public final class TckVerb implements Callable<Integer> {
     setProperties(directory);
     checkStorageOpens(plan);
     prepareReportDirectory(directory);
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     KitRun run = KitRun.of(plan, out);
     if (run.tests() == 0) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw misused(
           "the kit has no test " + only + "; give a test name or a rule number such as 2.3");
     }
     if (Files.notExists(directory.resolve("report.json"))) {
@@ -191,15 +179,14 @@ public final class TckVerb implements Callable<Integer> {
       return EngineAddress.in(storage.options(), text);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(
-          spec.commandLine(), "--proxy_to=" + text + " " + Causes.message(e), e);
+          commandLine(), "--proxy_to=" + text + " " + Causes.message(e), e);
     }
   }
 
   /** The kit destroys these files, so they must be inside a directory that it created. */
   private void requireInsideWorkDirectory(Path below) {
     if (below.isAbsolute() || below.normalize().startsWith("..")) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw misused(
           "--files="
               + below
               + " is outside the kit's work directories, and the kit corrupts and deletes"
@@ -210,8 +197,7 @@ public final class TckVerb implements Callable<Integer> {
 
   private void requireEnoughCalls() {
     if (historyCalls != null && historyCalls < StorageTck.LEAST_CALLS) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw misused(
           "--history_calls="
               + historyCalls
               + " proves nothing; give at least "
