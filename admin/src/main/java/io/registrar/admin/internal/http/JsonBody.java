@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -207,10 +208,10 @@ public final class JsonBody {
     return values;
   }
 
-  private <T> T time(String field, String form, JsonNode value, TimeReader<T> reader) {
+  private <T> T time(String field, String form, JsonNode value, Function<String, T> reader) {
     String text = text(path + field, value);
     try {
-      return reader.read(text);
+      return reader.apply(text);
     } catch (DateTimeException e) {
       throw wrong(path + field, form, value);
     }
@@ -248,10 +249,5 @@ public final class JsonBody {
   private static RequestException wrong(String name, String expected, JsonNode got) {
     return RequestException.malformed(
         "the field '" + name + "' must be " + expected + "; got " + JsonDocument.shown(got));
-  }
-
-  @FunctionalInterface
-  private interface TimeReader<T> {
-    T read(String text);
   }
 }

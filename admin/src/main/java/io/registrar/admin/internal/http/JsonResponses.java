@@ -3,6 +3,7 @@ package io.registrar.admin.internal.http;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
+import io.registrar.record.Codec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.RecordKey;
@@ -67,6 +68,16 @@ public final class JsonResponses {
   /** Writes a field whose value is JSON already. */
   public static void writeRaw(JsonGenerator json, byte[] value) throws IOException {
     json.writeRawValue(new String(value, StandardCharsets.UTF_8));
+  }
+
+  /** Writes a field whose value is the list of the given values. */
+  public static <V> void writeAll(
+      JsonGenerator json, String field, Codec<V> codec, Stream<V> values) throws IOException {
+    json.writeArrayFieldStart(field);
+    for (Iterator<V> each = values.iterator(); each.hasNext(); ) {
+      writeRaw(json, codec.encode(each.next(), null));
+    }
+    json.writeEndArray();
   }
 
   /** Sends one record in its stored form, or 404. */

@@ -12,14 +12,9 @@ import java.util.HexFormat;
 public final class PercentText {
   private PercentText() {}
 
-  /** A segment of a path; {@code +} is a plus. */
-  public static String ofPath(String raw) {
-    return decode(raw);
-  }
-
   /** A name or value of a query; {@code +} is a space. */
   public static String ofQuery(String raw) {
-    return decode(raw.replace('+', ' '));
+    return ofPath(raw.replace('+', ' '));
   }
 
   /** Percent-encodes only the non-ASCII characters of a URI, for use in a header. */
@@ -35,7 +30,8 @@ public final class PercentText {
     return ascii.toString();
   }
 
-  private static String decode(String raw) {
+  /** A segment of a path; {@code +} is a plus. */
+  public static String ofPath(String raw) {
     byte[] in = raw.getBytes(StandardCharsets.UTF_8);
     ByteBuffer out = ByteBuffer.allocate(in.length);
     for (int i = 0; i < in.length; i++) {

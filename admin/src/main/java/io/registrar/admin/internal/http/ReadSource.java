@@ -1,13 +1,16 @@
 package io.registrar.admin.internal.http;
 
 import io.javalin.http.Context;
+import io.javalin.http.Handler;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.leader.RegistryCopy;
+import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -41,6 +44,15 @@ public record ReadSource(Leader leader) {
               + LeaderRedirect.PATH
               + " redirects to it");
     }
+  }
+
+  /** A route without parameters that sends all records of a type, as the given field. */
+  public <V> Handler listing(RecordType<V> type, String field) {
+    return ctx -> {
+      Query.of(ctx, List.of());
+      Registry registry = registry(ctx);
+      JsonResponses.records(ctx, registry, type, field, registry.all(type));
+    };
   }
 
   /** The age of the copy that serves this request; empty on the leader. */

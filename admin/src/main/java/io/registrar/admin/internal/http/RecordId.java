@@ -45,10 +45,6 @@ public final class RecordId {
   }
 
   public static String wellFormed(String id) {
-    try {
-      return RecordKey.requireId(id);
-    } catch (IllegalArgumentException e) {
-      throw RequestException.malformed(String.valueOf(e.getMessage()));
-    }
+    return JsonBody.valid(() -> RecordKey.requireId(id));
   }
 }

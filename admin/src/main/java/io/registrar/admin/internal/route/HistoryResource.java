@@ -13,9 +13,9 @@ import io.registrar.record.Agent;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.Registry;
 import java.io.IOException;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Serves the audit history, oldest first: {@code /history}. {@code agent=ID} selects one agent, and
@@ -36,18 +36,15 @@ record HistoryResource(ReadSource readSource) implements Resource {
         AuditEntry.history(registry)
             .filter(entry -> agent.isEmpty() || isAbout(entry, agent.get()))
             .toList();
-    Iterator<AuditEntry> entries =
-        found.subList(Math.max(0, found.size() - latest), found.size()).iterator();
+    Stream<AuditEntry> entries =
+        found.stream()
+            .skip(Math.max(0, found.size() - latest))
+            .map(entry -> PrivateKinds.of(ctx).entry(ctx, entry));
     JsonResponses.stream(
         ctx,
         json -> {
           json.writeNumberField("version", registry.version());
-          json.writeArrayFieldStart("entries");
-          while (entries.hasNext()) {
-            AuditEntry entry = PrivateKinds.of(ctx).entry(ctx, entries.next());
-            JsonResponses.writeRaw(json, AuditEntry.TYPE.codec().encode(entry, null));
-          }
-          json.writeEndArray();
+          JsonResponses.writeAll(json, "entries", AuditEntry.TYPE.codec(), entries);
         });
   }
 

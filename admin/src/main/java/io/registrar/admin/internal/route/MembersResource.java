@@ -125,17 +125,11 @@ record MembersResource(StorageInfo storageInfo, Leader leader, OptionSpelling sp
   }
 
   private void promote(Context ctx) throws IOException {
-    change(
-        ctx,
-        "member promoted",
-        (members, id, timeout, progress) -> members.promoteMember(id, timeout, progress));
+    change(ctx, "member promoted", MembershipAdmin::promoteMember);
   }
 
   private void remove(Context ctx) throws IOException {
-    change(
-        ctx,
-        "member removed",
-        (members, id, timeout, progress) -> members.removeMember(id, timeout, progress));
+    change(ctx, "member removed", MembershipAdmin::removeMember);
   }
 
   private void change(Context ctx, String action, Change change) throws IOException {

@@ -1,13 +1,12 @@
 package io.registrar.server.master.flag;
 
+import io.registrar.admin.internal.config.AccessFlags;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.failover.RateLimit;
 import io.registrar.failover.RemovalShare;
-import io.registrar.operation.RegisterAgent;
 import io.registrar.spi.StorageOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 
 /** The flags for agent admission, re-registration and pruning. */
 final class FailoverFlags {
@@ -45,14 +44,10 @@ final class FailoverFlags {
               0,
               Integer.MAX_VALUE)
           .orElse("102400");
-  static final StorageOption<RegisterAgent.Unknown> STRICT =
-      StorageOption.of(
-              "registry_strict",
-              "true|false",
-              "Refuse unknown agents until an operator admits them with POST"
-                  + " /agents/{id}/admit.",
-              FailoverFlags::readStrict)
-          .orElse("false");
+  static final StorageOption<Boolean> STRICT =
+      AccessFlags.flag(
+          "registry_strict",
+          "Refuse unknown agents until an operator admits them with POST /agents/{id}/admit.");
 
   static final List<StorageOption<?>> OPTIONS =
       List.of(
@@ -68,14 +63,5 @@ final class FailoverFlags {
         texts.get(GC_INTERVAL),
         texts.get(MAX_AGE),
         texts.get(MAX_COUNT));
-  }
-
-  private static RegisterAgent.Unknown readStrict(String text) {
-    return switch (text.strip().toLowerCase(Locale.ROOT)) {
-      case "true" -> RegisterAgent.Unknown.REFUSE;
-      case "false" -> RegisterAgent.Unknown.ADMIT;
-      default ->
-          throw new IllegalArgumentException("one of true|false is needed; got '" + text + "'");
-    };
   }
 }

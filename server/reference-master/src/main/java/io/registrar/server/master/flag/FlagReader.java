@@ -3,6 +3,7 @@ package io.registrar.server.master.flag;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
+import io.registrar.operation.RegisterAgent.Unknown;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
@@ -132,7 +133,7 @@ public final class FlagReader {
           texts.find(MasterFlags.OPERATION_LIMIT),
           texts.get(MasterFlags.QUEUE_CAPACITY),
           FailoverFlags.read(texts),
-          texts.get(FailoverFlags.STRICT),
+          texts.get(FailoverFlags.STRICT) ? Unknown.REFUSE : Unknown.ADMIT,
           ElectionFlags.read(texts),
           texts.get(MasterFlags.LOG_LEVEL),
           texts.find(MasterFlags.SET_ASIDE).orElse(Set.of()),

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Unparsed flag values by name, each with its origin. The first value added wins. */
 final class FlagTexts implements OptionTexts {
   private final Map<String, StorageOption<?>> known;
-  private final Map<String, Given> given = new LinkedHashMap<>();
+  private final Map<String, String> given = new LinkedHashMap<>();
 
   FlagTexts(Map<String, StorageOption<?>> known) {
     this.known = known;
@@ -35,7 +35,7 @@ final class FlagTexts implements OptionTexts {
       throw new UsageException(
           e.getMessage() + (origin.isEmpty() ? "" : " (given by " + origin + ")"), e);
     }
-    given.put(option.name(), new Given(text, origin));
+    given.put(option.name(), text);
   }
 
   /** Whether there is a flag of this name. */
@@ -45,7 +45,7 @@ final class FlagTexts implements OptionTexts {
 
   @Override
   public <T> Optional<T> find(StorageOption<T> option) {
-    return Optional.ofNullable(given.get(option.name())).map(text -> option.read(text.text()));
+    return Optional.ofNullable(given.get(option.name())).map(option::read);
   }
 
   @Override
@@ -55,11 +55,8 @@ final class FlagTexts implements OptionTexts {
 
   /** The values of all flags except these. */
   Map<String, String> valuesExcept(Iterable<StorageOption<?>> others) {
-    Map<String, String> texts = new LinkedHashMap<>();
-    given.forEach((name, text) -> texts.put(name, text.text()));
+    Map<String, String> texts = new LinkedHashMap<>(given);
     others.forEach(option -> texts.remove(option.name()));
     return texts;
   }
-
-  private record Given(String text, String origin) {}
 }

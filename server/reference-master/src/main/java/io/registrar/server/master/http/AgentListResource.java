@@ -24,18 +24,14 @@ import java.util.stream.Stream;
  * /agents?state=&after=&limit=}. With {@code skip=N} the first N are omitted, and {@code matching}
  * gives the total.
  */
-final class AgentListResource implements Resource {
+record AgentListResource(ReadSource readSource) implements Resource {
   private static final int DEFAULT_LIMIT = 1_000;
   private static final int MAX_LIMIT = 10_000;
   private static final List<String> PARAMETERS =
       Stream.concat(AgentFilter.PARAMETERS.stream(), Stream.of("after", "limit", "skip")).toList();
 
-  private final ReadSource readSource;
-
   @Inject
-  AgentListResource(ReadSource readSource) {
-    this.readSource = readSource;
-  }
+  AgentListResource {}
 
   @Override
   public void install(Routes routes) {

@@ -19,13 +19,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Routes to drain, deactivate and reactivate an agent. */
-final class AgentWorkResource implements Resource {
-  private final Changes changes;
-
+record AgentWorkResource(Changes changes) implements Resource {
   @Inject
-  AgentWorkResource(Changes changes) {
-    this.changes = changes;
-  }
+  AgentWorkResource {}
 
   @Override
   public void install(Routes routes) {

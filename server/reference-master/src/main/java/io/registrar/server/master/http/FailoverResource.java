@@ -13,13 +13,9 @@ import jakarta.inject.Inject;
 import java.util.List;
 
 /** Serves {@code /failover}: agent re-registration counts since this master became leader. */
-final class FailoverResource implements Resource {
-  private final AgentReregistration agentReregistration;
-
+record FailoverResource(AgentReregistration agentReregistration) implements Resource {
   @Inject
-  FailoverResource(AgentReregistration agentReregistration) {
-    this.agentReregistration = agentReregistration;
-  }
+  FailoverResource {}
 
   @Override
   public void install(Routes routes) {

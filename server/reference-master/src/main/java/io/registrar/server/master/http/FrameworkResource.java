@@ -7,7 +7,6 @@ import io.registrar.admin.internal.http.ChangeResponse;
 import io.registrar.admin.internal.http.Changes;
 import io.registrar.admin.internal.http.JsonBody;
 import io.registrar.admin.internal.http.JsonResponses;
-import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.RequestBody;
 import io.registrar.admin.internal.http.Resource;
@@ -16,29 +15,21 @@ import io.registrar.operation.AdmitFramework;
 import io.registrar.operation.RemoveFramework;
 import io.registrar.operation.UpdateFramework;
 import io.registrar.record.Framework;
-import io.registrar.record.Registry;
 import jakarta.inject.Inject;
-import java.io.IOException;
 import java.util.List;
 
 /** Frameworks: one under {@code /frameworks/{id}}, all under {@code /frameworks}. */
-final class FrameworkResource implements Resource {
+record FrameworkResource(Changes changes, ReadSource readSource) implements Resource {
   private static final String NAME = "framework";
   private static final List<String> FIELDS =
       List.of("name", "user", "roles", "capabilities", "failoverTimeout", "labels");
 
-  private final Changes changes;
-  private final ReadSource readSource;
-
   @Inject
-  FrameworkResource(Changes changes, ReadSource readSource) {
-    this.changes = changes;
-    this.readSource = readSource;
-  }
+  FrameworkResource {}
 
   @Override
   public void install(Routes routes) {
-    routes.get("/frameworks", Permission.READ, this::list);
+    routes.get("/frameworks", Permission.READ, readSource.listing(Framework.TYPE, "frameworks"));
     new RecordRoutes(routes, NAME)
         .put(Permission.CHANGE, this::put)
         .get(Permission.READ, this::show)
@@ -65,13 +56,6 @@ final class FrameworkResource implements Resource {
 
   private void remove(Context ctx, String id) {
     changes.perform(ctx, new RemoveFramework(id), framework -> answer(200, framework));
-  }
-
-  private void list(Context ctx) throws IOException {
-    Query.of(ctx, List.of());
-    Registry registry = readSource.registry(ctx);
-    JsonResponses.records(
-        ctx, registry, Framework.TYPE, "frameworks", registry.all(Framework.TYPE));
   }
 
   private static ChangeResponse answer(int status, Framework framework) {

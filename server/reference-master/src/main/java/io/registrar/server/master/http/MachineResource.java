@@ -1,6 +1,5 @@
 package io.registrar.server.master.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
 import io.registrar.Outcome;
 import io.registrar.admin.internal.access.Permission;
@@ -26,26 +25,20 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Routes to show the maintenance status of machines, take them down and bring them up. */
-final class MachineResource implements Resource {
+record MachineResource(
+    Changes changes, ReadSource readSource, AgentReregistration agentReregistration)
+    implements Resource {
   private static final JsonCodec<MachineId> IDS = JsonCodec.of(MachineId.class);
 
-  private final Changes changes;
-  private final ReadSource readSource;
-  private final AgentReregistration agentReregistration;
-
   @Inject
-  MachineResource(Changes changes, ReadSource readSource, AgentReregistration agentReregistration) {
-    this.changes = changes;
-    this.readSource = readSource;
-    this.agentReregistration = agentReregistration;
-  }
+  MachineResource {}
 
   @Override
   public void install(Routes routes) {
@@ -62,13 +55,9 @@ final class MachineResource implements Resource {
         json -> {
           json.writeNumberField("version", registry.version());
           for (Machine.Mode mode : Machine.Mode.values()) {
-            json.writeArrayFieldStart(mode == Machine.Mode.DOWN ? "down" : "draining");
-            Iterator<Machine> machines =
-                registry.all(Machine.TYPE).filter(machine -> machine.mode() == mode).iterator();
-            while (machines.hasNext()) {
-              JsonResponses.writeRaw(json, Machine.TYPE.codec().encode(machines.next(), null));
-            }
-            json.writeEndArray();
+            String field = mode == Machine.Mode.DOWN ? "down" : "draining";
+            Stream<Machine> machines = registry.all(Machine.TYPE).filter(one -> one.mode() == mode);
+            JsonResponses.writeAll(json, field, Machine.TYPE.codec(), machines);
           }
         });
   }
@@ -97,37 +86,27 @@ final class MachineResource implements Resource {
     return new ChangeResponse(
         200,
         json -> {
-          write(json, "machines", machines);
+          JsonResponses.writeAll(json, "machines", IDS, machines.stream());
           if (down.isPresent()) {
             json.writeArrayFieldStart("removedAgents");
             for (Agent agent : down.get().removed()) {
               json.writeString(agent.id());
             }
             json.writeEndArray();
-            write(json, "withoutAgents", withoutAgents(down.get()));
+            JsonResponses.writeAll(json, "withoutAgents", IDS, withoutAgents(down.get()));
           }
         });
   }
 
   /** Machines that matched no agent. This reveals agents that use another name for their host. */
-  private static List<MachineId> withoutAgents(StartMaintenance.Result down) {
+  private static Stream<MachineId> withoutAgents(StartMaintenance.Result down) {
     Set<String> hosts =
         down.removed().stream()
             .map(agent -> MachineNames.of(agent.hostname()))
             .collect(Collectors.toSet());
     return down.machines().stream()
         .map(Machine::id)
-        .filter(machine -> Collections.disjoint(MachineNames.strip(machine).names(), hosts))
-        .toList();
-  }
-
-  private static void write(JsonGenerator json, String field, List<MachineId> machines)
-      throws IOException {
-    json.writeArrayFieldStart(field);
-    for (MachineId machine : machines) {
-      JsonResponses.writeRaw(json, IDS.encode(machine, null));
-    }
-    json.writeEndArray();
+        .filter(machine -> Collections.disjoint(MachineNames.strip(machine).names(), hosts));
   }
 
   private List<MachineId> read(Context ctx) {

@@ -7,7 +7,6 @@ import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.http.ChangeResponse;
 import io.registrar.admin.internal.http.Changes;
 import io.registrar.admin.internal.http.JsonBody;
-import io.registrar.admin.internal.http.JsonResponses;
 import io.registrar.admin.internal.http.PercentText;
 import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
@@ -17,40 +16,26 @@ import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.operation.UpdateQuota;
 import io.registrar.record.Quota;
-import io.registrar.record.Registry;
 import io.registrar.record.Roles;
 import jakarta.inject.Inject;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
 /** Resource guarantees and limits of roles: {@code /quota} and {@code /quota/{role}}. */
-final class QuotaResource implements Resource {
+record QuotaResource(Changes changes, ReadSource readSource) implements Resource {
   private static final String NAME = "quota";
   private static final String PREFIX = "/quota/";
   // A role may contain slashes, as in /quota/eng/build.
   private static final String ONE = PREFIX + "<role>";
 
-  private final Changes changes;
-  private final ReadSource readSource;
-
   @Inject
-  QuotaResource(Changes changes, ReadSource readSource) {
-    this.changes = changes;
-    this.readSource = readSource;
-  }
+  QuotaResource {}
 
   @Override
   public void install(Routes routes) {
-    routes.get("/quota", Permission.READ, this::list);
+    routes.get("/quota", Permission.READ, readSource.listing(Quota.TYPE, "quotas"));
     routes.put(ONE, Permission.CHANGE, this::put);
     routes.delete(ONE, Permission.CHANGE, this::remove);
-  }
-
-  private void list(Context ctx) throws IOException {
-    Query.of(ctx, List.of());
-    Registry registry = readSource.registry(ctx);
-    JsonResponses.records(ctx, registry, Quota.TYPE, "quotas", registry.all(Quota.TYPE));
   }
 
   private void put(Context ctx) {

@@ -27,18 +27,12 @@ import java.util.Optional;
  * Resource reservations on agents: all at {@code /reservations}, that of one role on one agent at
  * {@code /reservation?agent=&role=}.
  */
-final class ReservationResource implements Resource {
+record ReservationResource(Changes changes, ReadSource readSource) implements Resource {
   private static final String ONE = "/reservation";
   private static final String NAME = "reservation";
 
-  private final Changes changes;
-  private final ReadSource readSource;
-
   @Inject
-  ReservationResource(Changes changes, ReadSource readSource) {
-    this.changes = changes;
-    this.readSource = readSource;
-  }
+  ReservationResource {}
 
   @Override
   public void install(Routes routes) {

@@ -7,36 +7,30 @@ import io.registrar.admin.internal.http.ChangeResponse;
 import io.registrar.admin.internal.http.Changes;
 import io.registrar.admin.internal.http.JsonBody;
 import io.registrar.admin.internal.http.JsonResponses;
-import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.RequestBody;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.operation.AdmitResourceProvider;
 import io.registrar.operation.RemoveResourceProvider;
-import io.registrar.record.Registry;
 import io.registrar.record.ResourceProvider;
 import jakarta.inject.Inject;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /** Resource providers: one under {@code /resource-providers/{id}}, and all. */
-final class ResourceProviderResource implements Resource {
+record ResourceProviderResource(Changes changes, ReadSource readSource) implements Resource {
   private static final String NAME = "resource-provider";
 
-  private final Changes changes;
-  private final ReadSource readSource;
-
   @Inject
-  ResourceProviderResource(Changes changes, ReadSource readSource) {
-    this.changes = changes;
-    this.readSource = readSource;
-  }
+  ResourceProviderResource {}
 
   @Override
   public void install(Routes routes) {
-    routes.get("/resource-providers", Permission.READ, this::list);
+    routes.get(
+        "/resource-providers",
+        Permission.READ,
+        readSource.listing(ResourceProvider.TYPE, "resource-providers"));
     new RecordRoutes(routes, NAME)
         .put(Permission.CHANGE, this::put)
         .get(Permission.READ, this::show)
@@ -69,17 +63,6 @@ final class ResourceProviderResource implements Resource {
 
   private void remove(Context ctx, String id) {
     changes.perform(ctx, new RemoveResourceProvider(id), removed -> answer(200, removed));
-  }
-
-  private void list(Context ctx) throws IOException {
-    Query.of(ctx, List.of());
-    Registry registry = readSource.registry(ctx);
-    JsonResponses.records(
-        ctx,
-        registry,
-        ResourceProvider.TYPE,
-        "resource-providers",
-        registry.all(ResourceProvider.TYPE));
   }
 
   private static ChangeResponse answer(int status, ResourceProvider provider) {

@@ -24,18 +24,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Named maintenance schedules: {@code /maintenance/schedule}. */
-final class ScheduleResource implements Resource {
+record ScheduleResource(Changes changes, ReadSource readSource) implements Resource {
   private static final JsonCodec<MaintenanceSchedule> SCHEDULES =
       JsonCodec.of(MaintenanceSchedule.class);
 
-  private final Changes changes;
-  private final ReadSource readSource;
-
   @Inject
-  ScheduleResource(Changes changes, ReadSource readSource) {
-    this.changes = changes;
-    this.readSource = readSource;
-  }
+  ScheduleResource {}
 
   @Override
   public void install(Routes routes) {
@@ -52,11 +46,7 @@ final class ScheduleResource implements Resource {
         ctx,
         json -> {
           json.writeNumberField("version", registry.version());
-          json.writeArrayFieldStart("schedules");
-          for (MaintenanceSchedule schedule : schedules) {
-            JsonResponses.writeRaw(json, SCHEDULES.encode(schedule, null));
-          }
-          json.writeEndArray();
+          JsonResponses.writeAll(json, "schedules", SCHEDULES, schedules.stream());
         });
   }
 

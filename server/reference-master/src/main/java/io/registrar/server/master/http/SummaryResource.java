@@ -21,15 +21,9 @@ import java.util.List;
 import java.util.Locale;
 
 /** Record counts at one version: {@code /state-summary}. */
-final class SummaryResource implements Resource {
-  private final ReadSource readSource;
-  private final AgentCensus census;
-
+record SummaryResource(ReadSource readSource, AgentCensus census) implements Resource {
   @Inject
-  SummaryResource(ReadSource readSource, AgentCensus census) {
-    this.readSource = readSource;
-    this.census = census;
-  }
+  SummaryResource {}
 
   @Override
   public void install(Routes routes) {

@@ -13,37 +13,23 @@ import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.operation.UpdateWeights;
-import io.registrar.record.Registry;
 import io.registrar.record.Weight;
 import jakarta.inject.Inject;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** The resource allocation weights of roles: {@code /weights}. */
-final class WeightsResource implements Resource {
+record WeightsResource(Changes changes, ReadSource readSource) implements Resource {
   private static final String NAME = "weights";
 
-  private final Changes changes;
-  private final ReadSource readSource;
-
   @Inject
-  WeightsResource(Changes changes, ReadSource readSource) {
-    this.changes = changes;
-    this.readSource = readSource;
-  }
+  WeightsResource {}
 
   @Override
   public void install(Routes routes) {
-    routes.get("/weights", Permission.READ, this::list);
+    routes.get("/weights", Permission.READ, readSource.listing(Weight.TYPE, NAME));
     routes.put("/weights", Permission.CHANGE, this::put);
-  }
-
-  private void list(Context ctx) throws IOException {
-    Query.of(ctx, List.of());
-    Registry registry = readSource.registry(ctx);
-    JsonResponses.records(ctx, registry, Weight.TYPE, NAME, registry.all(Weight.TYPE));
   }
 
   private void put(Context ctx) {
@@ -56,13 +42,7 @@ final class WeightsResource implements Resource {
         set ->
             new ChangeResponse(
                 200,
-                json -> {
-                  json.writeArrayFieldStart(NAME);
-                  for (Weight weight : set) {
-                    JsonResponses.writeRaw(json, Weight.TYPE.codec().encode(weight, null));
-                  }
-                  json.writeEndArray();
-                }));
+                json -> JsonResponses.writeAll(json, NAME, Weight.TYPE.codec(), set.stream())));
   }
 
   private static List<Weight> read(JsonBody body) {
