@@ -25,10 +25,6 @@ final class ExpectedStates {
     return accounts.containsKey(agent);
   }
 
-  int size() {
-    return accounts.size();
-  }
-
   void forEach(BiConsumer<Integer, Account> reader) {
     accounts.forEach(reader);
   }

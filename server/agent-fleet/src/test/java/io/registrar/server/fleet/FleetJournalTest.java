@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -158,7 +159,9 @@ class FleetJournalTest {
       try (FileChannel file = FileChannel.open(path)) {
         JournalReader.of(file).replay(expectedStates);
       }
-      System.exit(expectedStates.size() == 10 ? 0 : 1);
+      List<Integer> agents = new ArrayList<>();
+      expectedStates.forEach((agent, account) -> agents.add(agent));
+      System.exit(agents.size() == 10 ? 0 : 1);
     }
   }
 
