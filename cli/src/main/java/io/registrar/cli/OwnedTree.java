@@ -85,10 +85,16 @@ final class OwnedTree {
   /** Syncs the change, or a power cut could leave a file that the master cannot open. */
   private void restoreOwner(SecureDirectoryStream<Path> parent, Path name) throws IOException {
     PosixFileAttributeView file = view(parent, name);
-    file.setGroup(original.group());
-    file.setOwner(original.owner());
+    // Opened first, because root in a container may lack the right to read another user's file.
     try (var channel = (FileChannel) parent.newByteChannel(name, Set.of(READ, NOFOLLOW_LINKS))) {
-      channel.force(true);
+      file.setGroup(original.group());
+      file.setOwner(original.owner());
+      try {
+        channel.force(true);
+      } catch (IOException e) { // the other files still need their owner
+        LOG.warn(
+            "the new owner of {} in {} may not survive a power cut: {}", name, top, e.toString());
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.registrar.cli;
 
 import static io.registrar.cli.RegistryLocation.TIMEOUT;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -15,6 +16,7 @@ import io.registrar.spi.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -95,6 +97,42 @@ class FileOwnershipTest {
     Files.createFile(Files.createDirectory(work.resolve("store")).resolve("new"));
 
     assertThat(RealSyncs.during(owner::close)).containsSubsequence("new", ".");
+  }
+
+  @Test
+  @Tag("slow")
+  void rootNeedsNoRightToReadTheFilesOfOthers() throws Exception {
+    Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxrwxrwx"));
+    Process root =
+        new ProcessBuilder(
+                "setpriv",
+                "--bounding-set=-dac_override,-dac_read_search",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                TwoPrivateFiles.class.getName(),
+                work.toString())
+            .redirectErrorStream(true)
+            .start();
+    String said = new String(root.getInputStream().readAllBytes(), UTF_8);
+
+    assertThat(root.waitFor()).as(said).isZero();
+    assertThat(work.resolve("b")).exists();
+    assertOwnedByService(work);
+  }
+
+  static final class TwoPrivateFiles {
+    private TwoPrivateFiles() {}
+
+    public static void main(String[] arguments) throws Exception {
+      Path directory = Path.of(arguments[0]);
+      try (FileOwnership owner = FileOwnership.preserve(List.of(directory))) {
+        for (String name : List.of("a", "b")) {
+          Path file = Files.createFile(directory.resolve(name));
+          Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
+      }
+    }
   }
 
   @Test
