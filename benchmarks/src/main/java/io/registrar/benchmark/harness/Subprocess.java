@@ -71,6 +71,11 @@ public record Subprocess(Process process) {
     process.outputWriter(UTF_8).append(line).append('\n').flush();
   }
 
+  public double ask(String line) throws IOException {
+    writeLine(line);
+    return readNumber();
+  }
+
   /** Sends a signal such as {@code STOP} or {@code CONT}. */
   public void signal(String name) throws IOException {
     if (server(List.of("sh", "-c", "kill -" + name + " " + process.pid()))

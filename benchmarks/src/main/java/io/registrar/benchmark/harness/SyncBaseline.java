@@ -13,7 +13,7 @@ public final class SyncBaseline implements AutoCloseable {
   private static final int PAGE_BYTES = 4096;
   private static final int TURN = 50;
 
-  private final ByteBuffer block = ByteBuffer.allocateDirect(1 << 20);
+  private final ByteBuffer block = ByteBuffer.allocateDirect(1024);
   private final FileChannel file;
   private long position;
 
@@ -33,35 +33,26 @@ public final class SyncBaseline implements AutoCloseable {
   }
 
   /**
-   * Reports the median microseconds of a step and of the bare sync. They take turns, because the
+   * Reports the median microseconds of a write and of the bare sync. They take turns, because the
    * speed of a disk drifts.
    */
-  public static void compare(Trial trial, Step step) throws Exception {
+  public static void compare(Trial trial, WriteLoad load) throws Exception {
     Measurements steps = new Measurements();
     Measurements syncs = new Measurements();
     try (SyncBaseline bare = new SyncBaseline(trial.directory())) {
       long start = System.nanoTime();
       do {
         turn(bare::sync, syncs);
-        turn(step, steps);
+        turn(load::writeOne, steps);
       } while (Measurements.secondsSince(start) < trial.options().seconds);
     }
     trial.report("latency", steps.median());
     trial.report("sync", syncs.median());
   }
 
-  public static void compare(Trial trial, WriteLoad load) throws Exception {
-    compare(trial, load::writeOne);
-  }
-
-  public void sync() throws IOException {
-    sync(1024);
-  }
-
-  /** The same for up to 1 MiB. */
-  public void sync(int bytes) throws IOException {
-    position = position + bytes > FILE_BYTES ? 0 : position;
-    position += file.write(block.clear().limit(bytes), position);
+  private void sync() throws IOException {
+    position = position + block.capacity() > FILE_BYTES ? 0 : position;
+    position += file.write(block.clear(), position);
     file.force(false);
   }
 

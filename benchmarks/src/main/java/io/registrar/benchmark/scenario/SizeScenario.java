@@ -56,7 +56,7 @@ final class SizeScenario {
 
     takeTurns(trial, large, small);
     // Last, because a full collection shrinks the heap and would slow the writes after it.
-    trial.report(HEAP, ask(large, HEAP) / many.count());
+    trial.report(HEAP, large.ask(HEAP) / many.count());
   }
 
   /** Reports the rates of two processes that answer "CALLERS SECONDS" with one. */
@@ -80,16 +80,11 @@ final class SizeScenario {
     }
   }
 
-  private static double ask(Subprocess registry, String request) throws IOException {
-    registry.writeLine(request);
-    return registry.readNumber();
-  }
-
   private static double askAlone(Subprocess registry, Subprocess other, String request)
       throws IOException {
     other.signal("STOP");
     try {
-      return ask(registry, request);
+      return registry.ask(request);
     } finally {
       other.signal("CONT");
     }

@@ -44,7 +44,7 @@ final class StandbyScenario {
   static void crashes(Trial trial, StoreLocation location) throws Exception {
     List<StoreLocation> two = List.of(location, location);
     StandbyScenario without = new StandbyScenario(trial, two, "");
-    ask(without.masters.get(without.awaitLeader(-1)), "fill");
+    without.masters.get(without.awaitLeader(-1)).ask("fill");
     without.measureTakeover("takeover", ProcessHandle::destroy);
     for (Subprocess master : without.masters) {
       master.process().destroy();
@@ -77,11 +77,11 @@ final class StandbyScenario {
   private void measureLag() throws Exception {
     int leader = awaitLeader(-1);
     Subprocess standby = masters.get((leader + 1) % masters.size());
-    ask(masters.get(leader), "fill");
+    masters.get(leader).ask("fill");
     change(leader, RATE, (int) (RATE * trial.options().warmUpSeconds));
-    ask(standby, "lag 0.5");
+    standby.ask("lag 0.5");
     change(leader, RATE, (int) (RATE * trial.options().seconds));
-    trial.report("lag99", ask(standby, "lag 0.99"));
+    trial.report("lag99", standby.ask("lag 0.99"));
     // The median, because a snapshot of the log that the load has made due may still be under way.
     Measurements read = new Measurements();
     for (int i = 0; i < SINGLE_CHANGES; i++) {
@@ -90,7 +90,7 @@ final class StandbyScenario {
       read.add((ProcFiles.io(standby.process(), "rchar") - before) / 1e3);
     }
     trial.report("read", read.median());
-    trial.report("lag", ask(standby, "lag 0.5"));
+    trial.report("lag", standby.ask("lag 0.5"));
   }
 
   private void measureTakeover(String figure, Consumer<ProcessHandle> signal) throws Exception {
@@ -100,7 +100,7 @@ final class StandbyScenario {
       change(leader, RATE, RATE);
       long signalled = System.nanoTime();
       signal.accept(masters.get(leader).process().toHandle());
-      takeovers.add((ask(masters.get(awaitLeader(leader)), "led") - signalled) / 1e9);
+      takeovers.add((masters.get(awaitLeader(leader)).ask("led") - signalled) / 1e9);
       masters.get(leader).process().waitFor();
       masters.set(leader, start(locations.get(leader)));
     }
@@ -109,16 +109,16 @@ final class StandbyScenario {
 
   /** Has the leader make changes, and waits until every listener has seen them. */
   private void change(int leader, int rate, int count) throws IOException {
-    long version = (long) ask(masters.get(leader), "change " + rate + " " + count);
+    long version = (long) masters.get(leader).ask("change " + rate + " " + count);
     for (Subprocess master : masters) {
-      ask(master, "await " + version);
+      master.ask("await " + version);
     }
   }
 
   private int awaitLeader(int except) throws IOException, InterruptedException {
     while (true) { // the scenario's own timeout bounds this
       for (int i = 0; i < masters.size(); i++) {
-        if (i != except && ask(masters.get(i), "led") != 0) {
+        if (i != except && masters.get(i).ask("led") != 0) {
           return i;
         }
       }
@@ -131,10 +131,5 @@ final class StandbyScenario {
         List.of("-Drecords=" + trial.options().records, "-DcrashDetection=" + crashDetection),
         WatchingMaster.class,
         location.arguments());
-  }
-
-  private static double ask(Subprocess master, String line) throws IOException {
-    master.writeLine(line);
-    return master.readNumber();
   }
 }
