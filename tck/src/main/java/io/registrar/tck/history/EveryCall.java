@@ -22,13 +22,13 @@ public final class EveryCall {
     ObservedRegistry.patiently("7.3", "a read", timeout, () -> registry.read(storage, timeout));
     if (storage instanceof HeadLookup) {
       ObservedRegistry.patiently(
-          "7.3", "a readHead", timeout, () -> registry.head(storage, timeout));
+          "7.3", "a readHead", timeout, () -> registry.readHead(storage, timeout));
     }
   }
 
   private static boolean commitsAndConfirms(ObservedSession session, Duration timeout) {
     boolean works =
-        session.commit(BatchKind.SMALL, timeout).isPresent() && session.isConfirmed(timeout);
+        session.commit(BatchKind.SMALL, timeout).isPresent() && session.confirm(timeout);
     session.close();
     return works;
   }

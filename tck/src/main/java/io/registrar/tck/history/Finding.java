@@ -2,7 +2,6 @@ package io.registrar.tck.history;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** [Internal] A failure that knows its rule, which need not be that of the test that found it. */
 public final class Finding extends AssertionError {
@@ -24,8 +23,7 @@ public final class Finding extends AssertionError {
 
   /** The outermost finding among a failure and its causes. */
   public static Optional<Finding> in(Throwable failure) {
-    return Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
-        .limit(20)
+    return Thrown.chain(failure)
         .filter(Finding.class::isInstance)
         .map(Finding.class::cast)
         .findFirst();

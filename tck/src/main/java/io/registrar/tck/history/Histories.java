@@ -69,15 +69,11 @@ public record Histories(List<StorageTarget> targets, UnaryOperator<Storage> stea
 
   private static Callable<Integer> untilOneFails(AtomicBoolean failed, Callable<Integer> run) {
     return () -> {
-      boolean ended = false;
       try {
-        int checked = run.call();
-        ended = true;
-        return checked;
-      } finally {
-        if (!ended) {
-          failed.set(true);
-        }
+        return run.call();
+      } catch (Throwable e) {
+        failed.set(true);
+        throw e;
       }
     };
   }

@@ -60,7 +60,7 @@ final class HistoryCheck {
     check.orderOfCommits();
     check.orderOfSnapshots();
     check.monotonicClients();
-    check.fences();
+    new FenceCheck(history, check.chain, check.violations).check();
     check.contents();
     history.calls().forEach(check::ended);
     return check.violations.stream().sorted(Violation.EARLIEST_FIRST).toList();
@@ -156,10 +156,6 @@ final class HistoryCheck {
     } else {
       return call instanceof Call.Acquired acquired ? acquired.seen().version() : 0;
     }
-  }
-
-  private void fences() {
-    new FenceCheck(history, chain, violations).check();
   }
 
   private void contents() {

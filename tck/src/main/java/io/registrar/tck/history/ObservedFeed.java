@@ -60,11 +60,11 @@ public final class ObservedFeed {
       if (event instanceof ChangeEvent.StartFromSnapshot) {
         gaveUp = true;
       } else if (gaveUp) {
-        throw ObservedRegistry.broken("9.2, 9.4", "after StartFromSnapshot came " + event);
+        throw new Finding("9.2, 9.4", "after StartFromSnapshot came " + event);
       } else if (event instanceof ChangeEvent.Committed step) {
         long by = step.version() - copy.version();
         if (by < 1 || (by > 1 && kind == Kind.EACH_COMMIT)) {
-          throw ObservedRegistry.broken(
+          throw new Finding(
               kind.rules(), "a step from " + copy.version() + " to " + step.version());
         }
         copy = copy.after(step.batch(), step.version());
@@ -128,7 +128,7 @@ public final class ObservedFeed {
       }
     }
     if (gaveUp && !forgotten && largest == BatchKind.SMALL && latest - copy.version() <= KEPT) {
-      throw ObservedRegistry.broken(
+      throw new Finding(
           kind.rules(), "the feed gave up at version " + copy.version() + " of " + latest);
     }
   }

@@ -67,7 +67,7 @@ public final class ObservedRegistry {
           timed("acquire", timeout, () -> storage.acquire("tck", floor, timeout));
       State fence = drain(session.snapshot(), timeout);
       if (session.epoch() <= floor.epoch()) {
-        throw broken("3.1", "epoch " + session.epoch() + " does not exceed " + floor);
+        throw new Finding("3.1", "epoch " + session.epoch() + " does not exceed " + floor);
       }
       add(new Call.Acquired(client(), invoked, System.nanoTime(), session.epoch(), fence.seen()));
       return Optional.of(new ObservedSession(this, storage, session, fence.version(), floor));
@@ -86,11 +86,7 @@ public final class ObservedRegistry {
   }
 
   /** Reads the head of a storage that implements {@link HeadLookup}. */
-  public void readHead(Storage storage, Duration timeout) {
-    head(storage, timeout);
-  }
-
-  Optional<HeadLookup.Head> head(Storage storage, Duration timeout) {
+  public Optional<HeadLookup.Head> readHead(Storage storage, Duration timeout) {
     long invoked = System.nanoTime();
     try {
       HeadLookup.Head head =
@@ -137,7 +133,7 @@ public final class ObservedRegistry {
           .skip(1)
           .limit(2)
           .forEach(next -> what.append("\n      then ").append(next));
-      throw broken(Violation.contractRules(violations), what.toString());
+      throw new Finding(Violation.contractRules(violations), what.toString());
     }
   }
 
@@ -181,20 +177,15 @@ public final class ObservedRegistry {
     LATEST_FAILURE.set(failure);
     if (!(failure instanceof UnavailableException
         || (failure instanceof ClosedException && isClosed(storage)))) {
-      AssertionError broken = broken("7.3", what + " may not fail with " + failure);
+      AssertionError broken = new Finding("7.3", what + " may not fail with " + failure);
       broken.initCause(failure);
       throw broken;
     }
   }
 
-  /** The failure of a rule. */
-  public static AssertionError broken(String rule, String what) {
-    return new Finding(rule, what);
-  }
-
   /** The failure of a rule that a starved machine can cause too. */
   public static AssertionError late(String rule, String what) {
-    AssertionError broken = broken(rule, what);
+    AssertionError broken = new Finding(rule, what);
     broken.initCause(new TooLate(what));
     return broken;
   }
@@ -242,7 +233,7 @@ public final class ObservedRegistry {
     CallTime time = began.timeOf(what, timeout);
     longest.merge(what, time.took(), (one, other) -> one.compareTo(other) > 0 ? one : other);
     if (time.took().compareTo(timeout.plus(MARGIN)) > 0) {
-      AssertionError late = broken(rule, time.toString());
+      AssertionError late = new Finding(rule, time.toString());
       late.initCause(new TooLate(time));
       throw late;
     }

@@ -78,7 +78,7 @@ public final class ObservedSession {
       version = registry.timed("commit", timeout, () -> session.commit(batch, timeout));
       mustNotHaveEnded("commit", "returned");
       if (version <= floor.version()) {
-        throw ObservedRegistry.broken("2.3", "version " + version + " does not exceed " + floor);
+        throw new Finding("2.3", "version " + version + " does not exceed " + floor);
       }
       known = version;
     } catch (StorageException e) {
@@ -101,11 +101,8 @@ public final class ObservedSession {
     return outcome == Call.Outcome.COMMITTED ? Optional.of(version) : Optional.empty();
   }
 
-  public void confirm(Duration timeout) {
-    isConfirmed(timeout);
-  }
-
-  synchronized boolean isConfirmed(Duration timeout) {
+  /** Returns whether the session was confirmed. */
+  public synchronized boolean confirm(Duration timeout) {
     if (closed) {
       return false;
     }
@@ -164,7 +161,7 @@ public final class ObservedSession {
 
   private void mustNotHaveEnded(String call, String did) {
     if (end != null) {
-      throw ObservedRegistry.broken(
+      throw new Finding(
           end instanceof FencedException ? "3.3" : "5.3", call + " " + did + " after " + end);
     }
   }

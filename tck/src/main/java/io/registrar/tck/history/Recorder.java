@@ -6,23 +6,13 @@ import java.util.Collection;
 /** Records the clients' calls. Called by many threads. */
 interface Recorder {
   /** A commit is about to be made; its outcome is not known yet. */
-  void begun(Call.Commit commit);
+  default void begun(Call.Commit commit) {}
 
   void ended(Call call);
 
   /** Collects completed calls, for a process that is not killed during one. */
   static Recorder into(Collection<Call> calls) {
-    return new Recorder() {
-      @Override
-      public void begun(Call.Commit commit) {
-        // Recorded when it ends.
-      }
-
-      @Override
-      public void ended(Call call) {
-        calls.add(call);
-      }
-    };
+    return calls::add;
   }
 
   /** Prints each call as a line, before and after it. */

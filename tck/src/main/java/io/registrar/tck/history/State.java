@@ -44,7 +44,7 @@ record State(
         StoredRecord record = next.get();
         Digest digest = DIGESTS.of(record.key(), record.value());
         if (records.put(record.key(), digest) != null) {
-          throw ObservedRegistry.broken("4.3", "a snapshot has " + record.key() + " twice");
+          throw new Finding("4.3", "a snapshot has " + record.key() + " twice");
         }
         sum = sum.plus(digest);
         if (record.key().kind().equals(NumberedBatch.MARKER)) {

@@ -27,7 +27,7 @@ public final class Thrown {
         .collect(Collectors.joining(", caused by "));
   }
 
-  private static Stream<Throwable> chain(Throwable first) {
+  static Stream<Throwable> chain(Throwable first) {
     return Stream.iterate(first, cause -> cause != null, Throwable::getCause).limit(MOST_CAUSES);
   }
 }

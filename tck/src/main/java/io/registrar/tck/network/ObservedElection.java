@@ -7,6 +7,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.tck.history.Finding;
 import io.registrar.tck.history.ObservedRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +71,7 @@ final class ObservedElection {
           return term;
         });
     if (leads(term, Duration.ZERO)) {
-      throw ObservedRegistry.broken("8.3", term.candidate().id() + " has resigned, and leads on");
+      throw new Finding("8.3", term.candidate().id() + " has resigned, and leads on");
     }
   }
 

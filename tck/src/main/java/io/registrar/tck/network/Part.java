@@ -1,7 +1,7 @@
 package io.registrar.tck.network;
 
 import io.registrar.tck.fault.internal.MachineLoad;
-import io.registrar.tck.history.ObservedRegistry;
+import io.registrar.tck.history.Finding;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -63,6 +63,6 @@ record Part(CompletableFuture<?> end) {
       }
       left -= load.starvation().isPresent() ? 1 : DISCOUNT;
     }
-    throw ObservedRegistry.broken("5.4", what + " has not ended within " + FOR_EVER);
+    throw new Finding("5.4", what + " has not ended within " + FOR_EVER);
   }
 }

@@ -6,6 +6,7 @@ import static io.registrar.tck.network.TrialScript.SHORT_TIMEOUT;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Storage;
 import io.registrar.tck.history.BatchKind;
+import io.registrar.tck.history.Finding;
 import io.registrar.tck.history.ObservedRegistry;
 import io.registrar.tck.history.ObservedSession;
 import java.time.Duration;
@@ -89,7 +90,7 @@ final class Writers {
     long after =
         ended.isEmpty() ? before : stage.registry.read(stage.near(), LONG_TIMEOUT).orElse(before);
     if (after < before) {
-      throw ObservedRegistry.broken(
+      throw new Finding(
           "6.2", "closing a session took the registry from version " + before + " to " + after);
     }
     sessions.stream().filter(it -> !ended.contains(it)).forEach(it -> tryOnce(it, turn));

@@ -116,12 +116,8 @@ public record TckReport(
 
   /** Most mistakes of a shared storage show only when its connection fails. */
   private String withoutProxy() {
-    long skipped =
-        results.stream()
-            .filter(result -> result.verdict() == Verdict.NOT_APPLICABLE)
-            .filter(result -> result.detail().endsWith(NO_CONNECTION))
-            .count();
-    return skipped > 0 && facts.getOrDefault("capabilities", "").contains("SHARED")
+    long skipped = skippedIfShared(NO_CONNECTION);
+    return skipped > 0
         ? "Not tested: lost, late and cut-off requests and replies ("
             + skipped
             + " tests need the kit's proxy). "
@@ -130,14 +126,15 @@ public record TckReport(
 
   /** The engine of a storage that is not shared dies with its process, which other tests kill. */
   private String without(String reason, String what) {
-    boolean skipped =
-        results.stream()
-            .anyMatch(
-                result ->
-                    result.verdict() == Verdict.NOT_APPLICABLE && result.detail().endsWith(reason));
-    return skipped && facts.getOrDefault("capabilities", "").contains("SHARED")
-        ? "Not tested: " + what + ". "
-        : "";
+    return skippedIfShared(reason) > 0 ? "Not tested: " + what + ". " : "";
+  }
+
+  private long skippedIfShared(String reason) {
+    boolean shared = facts.getOrDefault("capabilities", "").contains("SHARED");
+    return results.stream()
+        .filter(result -> shared && result.verdict() == Verdict.NOT_APPLICABLE)
+        .filter(result -> result.detail().endsWith(reason))
+        .count();
   }
 
   private String unfinished() {
