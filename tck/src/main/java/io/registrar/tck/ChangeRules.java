@@ -5,7 +5,6 @@ import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
-import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.Limits;
@@ -44,8 +43,7 @@ interface ChangeRules extends RuleGroup {
         if (n % 8 == 1) {
           // A takeover; the first commit after one of them jumps to a greater version (2.3).
           Floor floor = new Floor(0, n == 25 ? 1_000 : 0);
-          session = storage.acquire("tck", floor, RegistryUnderTest.timeout());
-          session.snapshot().close();
+          session = RegistryUnderTest.lead(storage, floor);
         }
         // Commit in pairs, so that the next event shows a missing one, and not a timeout.
         long before = replay.version();
@@ -117,10 +115,7 @@ interface ChangeRules extends RuleGroup {
       StorageSession fenced = RegistryUnderTest.lead(storage);
       StorageSession session = RegistryUnderTest.lead(storage);
       for (int n = 1; n <= 5; n++) {
-        ExpectedFailures.refused(
-            FencedException.class,
-            "a commit of a fenced session",
-            () -> RegistryUnderTest.commit(fenced, Samples.put("a", "fenced")));
+        ExpectedFailures.fencedCommit(fenced, "a commit of a fenced session");
         replay.commit(session, Samples.put("a", "value " + n));
         replay.mustTellNext(feed, n - 1);
       }

@@ -172,8 +172,7 @@ interface CommitRules extends RuleGroup {
     Storage storage = underTest().open();
     RegistryUnderTest.commit(RegistryUnderTest.lead(storage), Samples.put("a", "before"));
     long floor = 5_000_000_000L;
-    StorageSession above = storage.acquire("tck", new Floor(0, floor), RegistryUnderTest.timeout());
-    above.snapshot().close();
+    StorageSession above = RegistryUnderTest.lead(storage, new Floor(0, floor));
     Assertions.assertEquals(
         1, RegistryUnderTest.read(storage).version(), "acquire wrote a version");
     long first = RegistryUnderTest.commit(above, Samples.put("a", "1"));
@@ -208,7 +207,7 @@ interface CommitRules extends RuleGroup {
           Samples.put("n1", "back"),
           Samples.delete("n1")
         }) {
-      state = state.after(batch, RegistryUnderTest.commit(session, batch));
+      state = state.afterCommitting(session, batch);
       RegistryUnderTest.read(storage).mustBe(state, "after a " + batch);
     }
   }
@@ -236,7 +235,7 @@ interface CommitRules extends RuleGroup {
             Batch.of(Samples.HEADER).delete(stays).put(goes, value).build(),
             Batch.of(Samples.HEADER).put(stays, value).delete(goes).build()
           }) {
-        state = state.after(batch, RegistryUnderTest.commit(session, batch));
+        state = state.afterCommitting(session, batch);
       }
     }
     RegistryUnderTest.read(storage).mustBe(state, "after puts and deletes without a pause");
@@ -253,18 +252,16 @@ interface CommitRules extends RuleGroup {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
     Batch absent = Samples.delete("absent", "absent too");
-    RegistryContents state =
-        RegistryContents.EMPTY.after(absent, RegistryUnderTest.commit(session, absent));
+    RegistryContents state = RegistryContents.EMPTY.afterCommitting(session, absent);
     RegistryUnderTest.read(storage).mustBe(state, "after absent keys were deleted");
-    Batch put = Samples.put("a", "1");
-    state = state.after(put, RegistryUnderTest.commit(session, put));
+    state = state.afterCommitting(session, Samples.put("a", "1"));
     Batch some =
         Batch.of(Samples.HEADER)
             .delete(Samples.key("absent"))
             .delete(Samples.key("a"))
             .put(Samples.key("b"), Samples.text("2"))
             .build();
-    state = state.after(some, RegistryUnderTest.commit(session, some));
+    state = state.afterCommitting(session, some);
     RegistryUnderTest.read(storage).mustBe(state, "after absent and present keys were deleted");
   }
 }

@@ -2,7 +2,6 @@ package io.registrar.tck;
 
 import io.registrar.spi.Capability;
 import io.registrar.spi.HeadLookup;
-import io.registrar.spi.MergedChanges;
 import io.registrar.tck.network.Fate;
 import io.registrar.tck.network.FaultEnumeration;
 import io.registrar.tck.network.ProxiedEngine;
@@ -170,9 +169,7 @@ interface ConnectionRules extends RuleGroup {
       lookAt =
           "a position that moves on before the step has arrived; values read later than the head; a wait on a dead connection")
   default void rule_9_5_aFeedGoesOnAfterACutConnection() throws Exception {
-    if (!(underTest().openUnwrapped() instanceof MergedChanges)) {
-      throw new NotApplicable("MergedChanges is not implemented");
-    }
+    FeedKind.MERGED.required(underTest());
     enumerate(
         "merged feeds", SpiCall.MERGED_LIVE.to(SpiCall.MERGED_LARGE), EnumSet.allOf(Fate.class));
   }
@@ -211,7 +208,6 @@ interface ConnectionRules extends RuleGroup {
     Faults.Connection connection = underTest().offeredConnection();
     // The first to open an engine may set it up; the trials then open it all at once.
     underTest().open().close();
-    Faults faults = underTest().faults();
     AtomicInteger untouched = new AtomicInteger();
     return new ProxiedEngine(
         underTest().target(),
@@ -219,11 +215,12 @@ interface ConnectionRules extends RuleGroup {
         connection.engine(),
         connection.detour(),
         errors.map(Faults.ErrorReply.class::cast),
-        faults.forgetting());
+        Faults.FORGETTING.in(underTest().faults()));
   }
 
   private void enumerate(String what, Set<SpiCall> calls, Set<Fate> fates) throws Exception {
-    Optional<WatchedErrorReply> errors = underTest().faults().errors().map(WatchedErrorReply::new);
+    Optional<WatchedErrorReply> errors =
+        Faults.ERRORS.in(underTest().faults()).map(WatchedErrorReply::new);
     ProxiedEngine engine = proxiedEngine(errors);
     if (errors.isEmpty()) {
       underTest().found(TckReport.ERROR_REPLIES, TckReport.NOT_OFFERED);

@@ -34,7 +34,7 @@ interface CutOffRules extends RuleGroup {
     // Both wait for a lease to run out, so they do it at the same time, in two registries.
     try (Workers workers = new Workers()) {
       StorageTarget other = underTest().targetIn(underTest().directory("cut-off"));
-      boolean uncut = underTest().faults().connection().isEmpty();
+      boolean uncut = Faults.CONNECTION.in(underTest().faults()).isEmpty();
       AtomicBoolean replaced = new AtomicBoolean();
       Future<Boolean> cut = workers.start(() -> !uncut && cutOff(other));
       Election here = underTest().open().election();

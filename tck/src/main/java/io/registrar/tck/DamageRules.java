@@ -20,7 +20,7 @@ interface DamageRules extends RuleGroup {
           "checksums of every file, whether they are checked on every read, and before anything is"
               + " made of what was read: lengths, keys, numbers")
   default void rule_7_1_aChangedByteIsNeverServed() throws Exception {
-    LedRegistry led = LedRegistry.written(underTest(), offeredFiles());
+    LedRegistry led = LedRegistry.written(underTest(), underTest().offeredFiles());
     Random random = new Random(HistoryRules.SEED);
     int changed = 0;
     for (Path file : led.files()) {
@@ -49,7 +49,7 @@ interface DamageRules extends RuleGroup {
       expects = "a lost file, or the lost half of one, is detected, or changes no record",
       lookAt = "files that are created anew where they are missing; logs read to their first end")
   default void rule_7_1_aLostFileIsNeverServedAsNothing() throws Exception {
-    LedRegistry led = LedRegistry.written(underTest(), offeredFiles());
+    LedRegistry led = LedRegistry.written(underTest(), underTest().offeredFiles());
     List<Path> files = led.files();
     for (Path file : files) {
       led.mustDetectOrSurvive(
@@ -65,7 +65,7 @@ interface DamageRules extends RuleGroup {
           "a whole store set back to an older state is detected, through the witness at least",
       lookAt = "version and epoch as they are read back")
   default void rule_7_1_aStoreSetBackIsDetected() throws Exception {
-    LedRegistry led = LedRegistry.written(underTest(), offeredFiles());
+    LedRegistry led = LedRegistry.written(underTest(), underTest().offeredFiles());
     led.writeMore();
     led.setBack();
     Assertions.assertTrue(led.refuses(), "a store set back to an older state was led");
@@ -77,10 +77,7 @@ interface DamageRules extends RuleGroup {
       lookAt = "what open() takes for an empty registry")
   default void rule_7_2_AnotherFormatIsRefused() throws Exception {
     Faults.Disguise disguise =
-        underTest()
-            .faults()
-            .foreign()
-            .orElseThrow(() -> new NotApplicable("the backend offers no other format"));
+        underTest().offered(Faults.FOREIGN, "the backend offers no other format");
     disguise.lay(underTest().target());
     for (int i = 0; i < 2; i++) {
       ExpectedFailures.refused(
@@ -88,13 +85,5 @@ interface DamageRules extends RuleGroup {
           "using another format",
           () -> RegistryUnderTest.lead(underTest().open()));
     }
-  }
-
-  private Path offeredFiles() {
-    return underTest()
-        .faults()
-        .files()
-        .orElseThrow(() -> new NotApplicable("the backend offers no files to damage"))
-        .of(underTest().target());
   }
 }

@@ -46,12 +46,7 @@ interface DiagnosisRules extends RuleGroup {
       expects = "deletedFile() names a file once all files under the open storage are deleted",
       lookAt = "Storage.deletedFile(): it must look at the files' names each time")
   default void rule_11_deletedFilesAreNoticed() throws Exception {
-    Path directory =
-        underTest()
-            .faults()
-            .files()
-            .orElseThrow(() -> new NotApplicable("the backend offers no files to damage"))
-            .of(underTest().target());
+    Path directory = underTest().offeredFiles();
     Class<?> implementer;
     try (Storage bare = underTest().openUnwrapped()) {
       implementer = bare.getClass().getMethod("deletedFile").getDeclaringClass();

@@ -2,7 +2,6 @@ package io.registrar.tck;
 
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
-import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -26,23 +25,21 @@ interface DistanceRules extends RuleGroup {
   default void rule_3_2_theFenceHoldsBetweenEpochsFarApart() throws Exception {
     Storage storage = underTest().open();
     StorageSession old = RegistryUnderTest.lead(storage);
-    Batch first = Samples.put("a", "before");
     RegistryContents state =
-        RegistryContents.EMPTY.after(first, RegistryUnderTest.commit(old, first));
+        RegistryContents.EMPTY.afterCommitting(old, Samples.put("a", "before"));
     // The epoch's increment per acquire, usually one, must be subtracted from the floor.
     long step = old.epoch();
     for (long distance : DISTANCES) {
       // Also test the adjacent epoch: above 2^53 a double cannot distinguish them.
       for (long apart : new long[] {distance, step}) {
         long epoch = old.epoch() + apart;
-        StorageSession later = acquire(storage, new Floor(epoch - step, 0));
+        StorageSession later = RegistryUnderTest.lead(storage, new Floor(epoch - step, 0));
         Assertions.assertEquals(
             later.epoch(), RegistryUnderTest.readEpoch(storage), "the epoch that a read sees");
         mustBeFenced(old, later);
         RegistryUnderTest.read(storage).mustBe(state, "after the commit of a fenced session");
         later.confirm(RegistryUnderTest.timeout());
-        Batch batch = Samples.put("a", "of epoch " + later.epoch());
-        state = state.after(batch, RegistryUnderTest.commit(later, batch));
+        state = state.afterCommitting(later, Samples.put("a", "of epoch " + later.epoch()));
         old = later;
       }
     }
@@ -51,12 +48,8 @@ interface DistanceRules extends RuleGroup {
 
   private static void mustBeFenced(StorageSession old, StorageSession later) {
     String what = " of epoch " + old.epoch() + ", where " + later.epoch() + " is the latest";
-    ExpectedFailures.refused(
-        FencedException.class,
-        "a commit" + what,
-        () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
-    ExpectedFailures.refused(
-        FencedException.class, "confirm" + what, () -> old.confirm(RegistryUnderTest.timeout()));
+    ExpectedFailures.fencedCommit(old, "a commit" + what);
+    ExpectedFailures.fencedConfirm(old, "confirm" + what);
   }
 
   @Rule(
@@ -70,14 +63,13 @@ interface DistanceRules extends RuleGroup {
   default void rule_2_3_versionsFarApartAreTwo() throws Exception {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
-    Batch first = Samples.put("a", "before");
     RegistryContents state =
-        RegistryContents.EMPTY.after(first, RegistryUnderTest.commit(session, first));
+        RegistryContents.EMPTY.afterCommitting(session, Samples.put("a", "before"));
     for (long distance : DISTANCES) {
       // A commit exceeds the floor by one: test exactly the distance, and one more.
       for (long below : new long[] {1, 0}) {
         long floor = state.version() + distance - below;
-        session = acquire(storage, new Floor(0, floor));
+        session = RegistryUnderTest.lead(storage, new Floor(0, floor));
         Batch jump = Samples.put("a", "beyond " + floor);
         long version = RegistryUnderTest.commit(session, jump);
         Assertions.assertTrue(version > floor, () -> "version " + version + ", floor " + floor);
@@ -108,11 +100,5 @@ interface DistanceRules extends RuleGroup {
         state.version() + 1,
         RegistryUnderTest.commit(session, Samples.put("b", "after")),
         "the version after a restart");
-  }
-
-  private static StorageSession acquire(Storage storage, Floor floor) throws StorageException {
-    StorageSession session = storage.acquire("tck", floor, RegistryUnderTest.timeout());
-    session.snapshot().close();
-    return session;
   }
 }

@@ -65,9 +65,7 @@ interface DurabilityRules extends RuleGroup {
     underTest().requires(Capability.DURABLE, "nothing outlives the process");
     Path files =
         underTest()
-            .faults()
-            .files()
-            .orElseThrow(() -> new NotApplicable("the backend offers no files to lose bytes of"))
+            .offered(Faults.FILES, "the backend offers no files to lose bytes of")
             .of(underTest().target());
     underTest().open().close();
     Path asWritten = underTest().directory("written");

@@ -32,7 +32,7 @@ interface EngineRules extends RuleGroup {
     // The report needs the storage's capabilities to list this test as not tested.
     underTest().open().close();
     Callable<? extends Faults.RestartableEngine> start =
-        underTest().faults().restarts().orElseThrow(() -> new NotApplicable(TckReport.NO_RESTART));
+        underTest().offered(Faults.RESTARTS, TckReport.NO_RESTART);
     Faults.Detour detour = underTest().offeredConnection().detour();
     try (WatchedEngine engine = new WatchedEngine(start.call())) {
       StorageTarget target = engine.target(underTest().directory("restarted"));
@@ -67,10 +67,7 @@ interface EngineRules extends RuleGroup {
       lookAt = "the settings that open() asks the engine for; it must throw IncompatibleException")
   default void rule_7_4_anUnsafeEngineIsRefused() throws Exception {
     Faults.UnsafeTargets targets =
-        underTest()
-            .faults()
-            .unsafe()
-            .orElseThrow(() -> new NotApplicable("the backend offers no unsafe target"));
+        underTest().offered(Faults.UNSAFE, "the backend offers no unsafe target");
     AtomicInteger refused = new AtomicInteger();
     targets.offer(
         underTest().directory("unsafe"),

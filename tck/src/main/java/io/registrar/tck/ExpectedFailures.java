@@ -1,6 +1,8 @@
 package io.registrar.tck;
 
+import io.registrar.spi.FencedException;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
 import org.junit.jupiter.api.Assertions;
 
 /** Calls that must fail, and in which way. */
@@ -33,5 +35,17 @@ final class ExpectedFailures {
     }
     throw new AssertionError(
         call + " had to fail with " + type.getSimpleName() + ", and did not fail");
+  }
+
+  /** Fails unless a small commit of this session is refused as fenced. */
+  static void fencedCommit(StorageSession session, String call) {
+    refused(
+        FencedException.class,
+        call,
+        () -> RegistryUnderTest.commit(session, Samples.put("a", "fenced")));
+  }
+
+  static void fencedConfirm(StorageSession session, String call) {
+    refused(FencedException.class, call, () -> session.confirm(RegistryUnderTest.timeout()));
   }
 }

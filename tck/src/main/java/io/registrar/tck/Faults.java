@@ -3,11 +3,11 @@ package io.registrar.tck;
 import java.io.Closeable;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * [For backend authors] What a backend lets the kit do to its engine, beyond what the kit can do by
@@ -15,37 +15,22 @@ import org.jspecify.annotations.Nullable;
  * reason. Immutable.
  */
 public final class Faults {
-  private static final Faults NONE = new Faults(null, 0, null, null, null, null, null, null, null);
+  static final Hook<Place> FILES = new Hook<>();
+  static final Hook<Long> DISK_BYTES = new Hook<>();
+  static final Hook<Disguise> FOREIGN = new Hook<>();
+  static final Hook<Connection> CONNECTION = new Hook<>();
+  static final Hook<Forgetting> FORGETTING = new Hook<>();
+  static final Hook<ErrorReply> ERRORS = new Hook<>();
+  static final Hook<Callable<? extends RestartableEngine>> RESTARTS = new Hook<>();
+  static final Hook<UnsafeTargets> UNSAFE = new Hook<>();
+  static final Hook<Callable<? extends ReplicatedEngine>> REPLICAS = new Hook<>();
 
-  private final @Nullable Place files;
-  private final long diskBytes;
-  private final @Nullable Disguise foreign;
-  private final @Nullable Connection connection;
-  private final @Nullable Forgetting forgetting;
-  private final @Nullable ErrorReply errors;
-  private final @Nullable Callable<? extends RestartableEngine> restarts;
-  private final @Nullable UnsafeTargets unsafe;
-  private final @Nullable Callable<? extends ReplicatedEngine> replicas;
+  private static final Faults NONE = new Faults(Map.of());
 
-  private Faults(
-      @Nullable Place files,
-      long diskBytes,
-      @Nullable Disguise foreign,
-      @Nullable Connection connection,
-      @Nullable Forgetting forgetting,
-      @Nullable ErrorReply errors,
-      @Nullable Callable<? extends RestartableEngine> restarts,
-      @Nullable UnsafeTargets unsafe,
-      @Nullable Callable<? extends ReplicatedEngine> replicas) {
-    this.files = files;
-    this.diskBytes = diskBytes;
-    this.foreign = foreign;
-    this.connection = connection;
-    this.forgetting = forgetting;
-    this.errors = errors;
-    this.restarts = restarts;
-    this.unsafe = unsafe;
-    this.replicas = replicas;
+  private final Map<Hook<?>, Object> offered;
+
+  private Faults(Map<Hook<?>, Object> offered) {
+    this.offered = offered;
   }
 
   /** No faults: the kit cannot access the engine. */
@@ -58,8 +43,7 @@ public final class Faults {
    * delete and roll back any of them while the storage is closed (rule 7.1).
    */
   public Faults withFiles(Place place) {
-    return new Faults(
-        place, diskBytes, foreign, connection, forgetting, errors, restarts, unsafe, replicas);
+    return with(FILES, place);
   }
 
   /**
@@ -69,14 +53,12 @@ public final class Faults {
    * @param bytes a size on which the storage opens and has room for some megabytes of records
    */
   public Faults withFullDisk(long bytes) {
-    return new Faults(
-        files, bytes, foreign, connection, forgetting, errors, restarts, unsafe, replicas);
+    return with(DISK_BYTES, bytes);
   }
 
   /** How to put something of another format in the registry's place (rule 7.2). */
   public Faults withForeignFormat(Disguise disguise) {
-    return new Faults(
-        files, diskBytes, disguise, connection, forgetting, errors, restarts, unsafe, replicas);
+    return with(FOREIGN, disguise);
   }
 
   /**
@@ -87,16 +69,7 @@ public final class Faults {
    * @param detour how a target is reached through the proxy
    */
   public Faults withConnection(InetSocketAddress engine, Detour detour) {
-    return new Faults(
-        files,
-        diskBytes,
-        foreign,
-        new Connection(engine, detour),
-        forgetting,
-        errors,
-        restarts,
-        unsafe,
-        replicas);
+    return with(CONNECTION, new Connection(engine, detour));
   }
 
   /**
@@ -105,8 +78,7 @@ public final class Faults {
    * a call (rules 4.2, 4.3, 9.2, 9.4).
    */
   public Faults withForgetting(Forgetting how) {
-    return new Faults(
-        files, diskBytes, foreign, connection, how, errors, restarts, unsafe, replicas);
+    return with(FORGETTING, how);
   }
 
   /**
@@ -117,8 +89,7 @@ public final class Faults {
    * @since 1.1.0
    */
   public Faults withErrorReply(ErrorReply error) {
-    return new Faults(
-        files, diskBytes, foreign, connection, forgetting, error, restarts, unsafe, replicas);
+    return with(ERRORS, error);
   }
 
   /**
@@ -130,8 +101,7 @@ public final class Faults {
    * @since 1.2.0
    */
   public Faults withRestart(Callable<? extends RestartableEngine> start) {
-    return new Faults(
-        files, diskBytes, foreign, connection, forgetting, errors, start, unsafe, replicas);
+    return with(RESTARTS, start);
   }
 
   /**
@@ -141,8 +111,7 @@ public final class Faults {
    * @since 1.2.0
    */
   public Faults withUnsafeTargets(UnsafeTargets targets) {
-    return new Faults(
-        files, diskBytes, foreign, connection, forgetting, errors, restarts, targets, replicas);
+    return with(UNSAFE, targets);
   }
 
   /**
@@ -154,44 +123,21 @@ public final class Faults {
    * @since 1.3.0
    */
   public Faults withReplicas(Callable<? extends ReplicatedEngine> start) {
-    return new Faults(
-        files, diskBytes, foreign, connection, forgetting, errors, restarts, unsafe, start);
+    return with(REPLICAS, start);
   }
 
-  Optional<Callable<? extends ReplicatedEngine>> replicas() {
-    return Optional.ofNullable(replicas);
+  private <T> Faults with(Hook<T> hook, T value) {
+    Map<Hook<?>, Object> more = new HashMap<>(offered);
+    more.put(hook, value);
+    return new Faults(more);
   }
 
-  Optional<Callable<? extends RestartableEngine>> restarts() {
-    return Optional.ofNullable(restarts);
-  }
-
-  Optional<UnsafeTargets> unsafe() {
-    return Optional.ofNullable(unsafe);
-  }
-
-  Optional<ErrorReply> errors() {
-    return Optional.ofNullable(errors);
-  }
-
-  Optional<Forgetting> forgetting() {
-    return Optional.ofNullable(forgetting);
-  }
-
-  Optional<Place> files() {
-    return Optional.ofNullable(files);
-  }
-
-  OptionalLong diskBytes() {
-    return diskBytes > 0 ? OptionalLong.of(diskBytes) : OptionalLong.empty();
-  }
-
-  Optional<Disguise> foreign() {
-    return Optional.ofNullable(foreign);
-  }
-
-  Optional<Connection> connection() {
-    return Optional.ofNullable(connection);
+  /** One thing that a backend may offer. */
+  static final class Hook<T> {
+    @SuppressWarnings("unchecked") // with() puts only a T under this key
+    Optional<T> in(Faults faults) {
+      return Optional.ofNullable((T) faults.offered.get(this));
+    }
   }
 
   /** Where a target keeps its files. */

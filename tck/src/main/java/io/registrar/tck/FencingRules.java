@@ -99,12 +99,12 @@ interface FencingRules extends RuleGroup {
       for (CommitShape shape : CommitShape.values()) {
         turn++;
         Batch own = Samples.puts(3, "own " + turn);
-        state = state.after(own, RegistryUnderTest.commit(old, own));
+        state = state.afterCommitting(old, own);
         StorageSession later = RegistryUnderTest.lead(openings.get(turn % openings.size()));
         Batch latest = own;
         if (written) {
           latest = Samples.put("n1", "later " + turn);
-          state = state.after(latest, RegistryUnderTest.commit(later, latest));
+          state = state.afterCommitting(later, latest);
         }
         Batch late = shape.batch(own, latest, state);
         StorageSession fenced = old;
@@ -140,10 +140,8 @@ interface FencingRules extends RuleGroup {
       }
       later.close();
       RegistryContents before = RegistryUnderTest.read(storage);
-      ExpectedFailures.refused(
-          FencedException.class,
-          "a commit of the earlier session, after the later has closed",
-          () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
+      ExpectedFailures.fencedCommit(
+          old, "a commit of the earlier session, after the later has closed");
       RegistryUnderTest.read(storage).mustBe(before, "after the commit of a fenced session");
     }
   }
@@ -158,21 +156,13 @@ interface FencingRules extends RuleGroup {
     StorageSession idle = RegistryUnderTest.lead(storage);
     StorageSession latest = RegistryUnderTest.lead(storage);
     for (int i = 0; i < 5; i++) {
-      ExpectedFailures.refused(
-          FencedException.class, "confirm", () -> old.confirm(RegistryUnderTest.timeout()));
-      ExpectedFailures.refused(
-          FencedException.class,
-          "commit",
-          () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
+      ExpectedFailures.fencedConfirm(old, "confirm");
+      ExpectedFailures.fencedCommit(old, "commit");
       RegistryUnderTest.commit(latest, Samples.put("a", "latest " + i));
     }
     latest.close();
-    ExpectedFailures.refused(
-        FencedException.class, "confirm", () -> idle.confirm(RegistryUnderTest.timeout()));
-    ExpectedFailures.refused(
-        FencedException.class,
-        "commit",
-        () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
+    ExpectedFailures.fencedConfirm(idle, "confirm");
+    ExpectedFailures.fencedCommit(old, "commit");
   }
 
   @Rule(
@@ -206,11 +196,7 @@ interface FencingRules extends RuleGroup {
         old.confirm(RegistryUnderTest.timeout());
       }
       StorageSession later = RegistryUnderTest.lead(openings.get(n % openings.size()));
-      StorageSession fenced = old;
-      ExpectedFailures.refused(
-          FencedException.class,
-          "confirm, once another has acquired",
-          () -> fenced.confirm(RegistryUnderTest.timeout()));
+      ExpectedFailures.fencedConfirm(old, "confirm, once another has acquired");
       old = later;
     }
   }

@@ -109,8 +109,6 @@ interface ForgettingRules extends RuleGroup {
 
   private Faults.Forgetting offeredForgetting() {
     return underTest()
-        .faults()
-        .forgetting()
-        .orElseThrow(() -> new NotApplicable("the backend offers no way to forget old versions"));
+        .offered(Faults.FORGETTING, "the backend offers no way to forget old versions");
   }
 }

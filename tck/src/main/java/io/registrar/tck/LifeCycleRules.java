@@ -121,8 +121,7 @@ interface LifeCycleRules extends RuleGroup {
       StorageSession session = RegistryUnderTest.lead(storage);
       sessions.add(session);
       var batch = Samples.put(Samples.key("whose"), Samples.text(name));
-      states.put(
-          name, RegistryContents.EMPTY.after(batch, RegistryUnderTest.commit(session, batch)));
+      states.put(name, RegistryContents.EMPTY.afterCommitting(session, batch));
     }
     var delete = Samples.delete("whose");
     states.computeIfPresent("a_b", (name, state) -> state.after(delete, state.version() + 1));

@@ -105,11 +105,9 @@ interface LimitRules extends RuleGroup {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
     Batch puts = Samples.puts(Limits.LEAST_BATCH_KEYS, "four thousand");
-    RegistryContents state =
-        RegistryContents.EMPTY.after(puts, RegistryUnderTest.commit(session, puts));
+    RegistryContents state = RegistryContents.EMPTY.afterCommitting(session, puts);
     RegistryUnderTest.read(storage).mustBe(state, "after 4,000 puts");
-    Batch deletes = FullBatch.undoing(puts);
-    state = state.after(deletes, RegistryUnderTest.commit(session, deletes));
+    state = state.afterCommitting(session, FullBatch.undoing(puts));
     RegistryUnderTest.read(storage).mustBe(state, "after 4,000 deletes");
   }
 
@@ -128,8 +126,7 @@ interface LimitRules extends RuleGroup {
   private static LimitExceededException refusedWithoutEffect(
       Storage storage, StorageSession session, Batch batch) throws Exception {
     Batch first = Samples.put("first", "before");
-    RegistryContents before =
-        RegistryContents.EMPTY.after(first, RegistryUnderTest.commit(session, first));
+    RegistryContents before = RegistryContents.EMPTY.afterCommitting(session, first);
     LimitExceededException refusal =
         ExpectedFailures.refused(
             LimitExceededException.class,

@@ -26,12 +26,12 @@ interface MergedChangeRules extends RuleGroup {
     Storage own = merging();
     Storage storage = underTest().beside(underTest().steady(own));
     FeedReplay replay = new FeedReplay();
-    try (MergedFollower live = new MergedFollower(own, 0);
+    try (MergedFollower live = MergedFollower.of(FeedKind.MERGED, own, 0);
         Workers workers = new Workers()) {
       for (int count : List.of(3, 40, 100)) {
         StorageSession session = RegistryUnderTest.lead(storage);
         long start = replay.version();
-        try (MergedFollower behind = new MergedFollower(own, start)) {
+        try (MergedFollower behind = MergedFollower.of(FeedKind.MERGED, own, start)) {
           Future<Boolean> following = workers.startAndAwait(() -> live.reaches(start + count));
           replay.commit(session, ReplayRules.small(count));
           Workers.result(following);
@@ -56,15 +56,14 @@ interface MergedChangeRules extends RuleGroup {
     for (Batch[] batches : List.of(ReplayRules.small(1_100), new Batch[0], large)) {
       long start = replay.version();
       Floor floor = new Floor(0, batches.length == 0 ? start + 5 : 0);
-      StorageSession session = storage.acquire("tck", floor, RegistryUnderTest.timeout());
-      session.snapshot().close();
-      try (MergedFollower behind = new MergedFollower(own, start)) {
+      StorageSession session = RegistryUnderTest.lead(storage, floor);
+      try (MergedFollower behind = MergedFollower.of(FeedKind.MERGED, own, start)) {
         replay.commit(session, Samples.put("after " + start, "written only once"));
         replay.commit(session, batches);
         behind.reaches(replay.version());
         replay.mustMatch(start, behind.steps, "a feed that fell behind", true);
       }
-      try (MergedFollower anew = new MergedFollower(own, replay.version())) {
+      try (MergedFollower anew = MergedFollower.of(FeedKind.MERGED, own, replay.version())) {
         replay.commit(session, ReplayRules.small(2));
         anew.mustKeepUp(replay, "a new feed from the latest version");
       }

@@ -11,19 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assertions;
 
-/**
- * Collects the steps of a feed, by default a merged one, and compares them with what was committed.
- */
+/** Collects the steps of a feed of either kind, and compares them with what was committed. */
 final class MergedFollower implements AutoCloseable {
   final ChangeFeed feed;
   final List<ChangeEvent.Committed> steps = new ArrayList<>();
   private final long start;
   private final FeedKind kind;
   private long at;
-
-  MergedFollower(Storage own, long start) throws StorageException {
-    this(FeedKind.MERGED, FeedKind.MERGED.open(own, start), start);
-  }
 
   MergedFollower(FeedKind kind, ChangeFeed feed, long start) {
     this.kind = kind;

@@ -36,7 +36,7 @@ final class Neighbour {
   void use() throws StorageException {
     if (storage != null && session != null) {
       Batch batch = Samples.put("a", "after " + expected.version());
-      expected = expected.after(batch, RegistryUnderTest.commit(session, batch));
+      expected = expected.afterCommitting(session, batch);
       RegistryUnderTest.read(storage).mustBe(expected, "after its own commit");
     }
   }

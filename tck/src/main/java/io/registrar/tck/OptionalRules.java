@@ -80,7 +80,7 @@ interface OptionalRules extends RuleGroup {
     if (told != null) {
       boolean ours = told.isAfter(now) && !told.isAfter(Instant.now());
       boolean remote = has(Capability.SHARED) || !options().isEmpty();
-      remote &= underTest().faults().connection().isEmpty();
+      remote &= Faults.CONNECTION.in(underTest().faults()).isEmpty();
       assertTrue(remote || !ours, "it gave this machine's own clock");
       // The tolerance of ten minutes is small enough to catch any time zone error.
       assertTrue(Duration.between(now, told).abs().toMinutes() < 10, told + " was given at " + now);

@@ -40,10 +40,7 @@ interface OutcomeRules extends RuleGroup {
     closed.close();
     RegistryContents before = RegistryUnderTest.read(storage);
     for (int i = 0; i < 3; i++) {
-      ExpectedFailures.refused(
-          FencedException.class,
-          "a commit of a fenced session",
-          () -> RegistryUnderTest.commit(fenced, Samples.put("a", "fenced")));
+      ExpectedFailures.fencedCommit(fenced, "a commit of a fenced session");
       try {
         RegistryUnderTest.commit(closed, Samples.put("a", "closed"));
         Assertions.fail("a closed session that was fenced has committed");

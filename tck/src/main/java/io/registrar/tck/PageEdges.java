@@ -152,8 +152,7 @@ final class PageEdges {
 
   private void commit() throws StorageException {
     if (batchBytes > 0) {
-      Batch built = batch.build();
-      expected = expected.after(built, RegistryUnderTest.commit(session, built));
+      expected = expected.afterCommitting(session, batch.build());
       batch = Batch.of(Samples.HEADER);
       batchBytes = 0;
     }

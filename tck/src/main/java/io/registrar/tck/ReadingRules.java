@@ -1,6 +1,5 @@
 package io.registrar.tck;
 
-import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -48,8 +47,7 @@ interface ReadingRules extends RuleGroup {
     StorageSession session = RegistryUnderTest.lead(storage);
     RegistryContents expected = RegistryContents.EMPTY;
     for (int n = 1; n <= 50; n++) {
-      Batch batch = Samples.put("n" + n % 7, "value " + n);
-      expected = expected.after(batch, RegistryUnderTest.commit(session, batch));
+      expected = expected.afterCommitting(session, Samples.put("n" + n % 7, "value " + n));
       RegistryUnderTest.read(storage).mustBe(expected, "after commit " + n);
     }
     session.confirm(RegistryUnderTest.timeout());

@@ -26,11 +26,8 @@ interface RecordRules extends RuleGroup {
     for (String id : KeyCorpus.ids()) {
       all.put(Samples.key(id), Samples.text("value of " + id));
     }
-    Batch batch = all.build();
-    long version = RegistryUnderTest.commit(session, batch);
-    RegistryUnderTest.read(storage)
-        .mustBe(
-            RegistryContents.EMPTY.after(batch, version), "after all keys were written at once");
+    RegistryContents expected = RegistryContents.EMPTY.afterCommitting(session, all.build());
+    RegistryUnderTest.read(storage).mustBe(expected, "after all keys were written at once");
   }
 
   @Rule(
@@ -58,18 +55,15 @@ interface RecordRules extends RuleGroup {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
     List<String> ids = KeyCorpus.ids();
-    RegistryContents expected = RegistryContents.EMPTY;
-    Batch.Builder all = Batch.of(Samples.HEADER);
-    ids.forEach(id -> all.put(Samples.key(id), Samples.text(id)));
-    Batch written = all.build();
-    expected = expected.after(written, RegistryUnderTest.commit(session, written));
+    RegistryContents expected =
+        RegistryContents.EMPTY.afterCommitting(session, KeysProcess.batch());
     for (int every : new int[] {2, 3}) {
       List<String> gone = new ArrayList<>();
       for (int i = 0; i < ids.size(); i += every) {
         gone.add(ids.get(i));
       }
       Batch deletes = Samples.delete(gone.toArray(String[]::new));
-      expected = expected.after(deletes, RegistryUnderTest.commit(session, deletes));
+      expected = expected.afterCommitting(session, deletes);
       RegistryUnderTest.read(storage)
           .mustBe(expected, "after every " + every + ". key was deleted");
     }
@@ -88,13 +82,10 @@ interface RecordRules extends RuleGroup {
     for (String kind : kinds) {
       ids.forEach(id -> all.put(new RecordKey(kind, id), Samples.text(kind + "|" + id)));
     }
-    Batch written = all.build();
-    RegistryContents expected =
-        RegistryContents.EMPTY.after(written, RegistryUnderTest.commit(session, written));
+    RegistryContents expected = RegistryContents.EMPTY.afterCommitting(session, all.build());
     Batch.Builder some = Batch.of(Samples.HEADER);
     ids.forEach(id -> some.delete(new RecordKey("a", id)));
-    Batch deletes = some.build();
-    expected = expected.after(deletes, RegistryUnderTest.commit(session, deletes));
+    expected = expected.afterCommitting(session, some.build());
     RegistryUnderTest.read(storage).mustBe(expected, "after one kind of nine was deleted");
   }
 

@@ -5,6 +5,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,11 @@ record RegistryContents(long version, Header header, SortedMap<RecordKey, Stored
         .puts()
         .forEach(put -> changed.put(put.key(), new StoredRecord(put.key(), put.value().clone())));
     return new RegistryContents(newVersion, batch.header(), changed);
+  }
+
+  /** Commits the batch, and returns the state that must follow. */
+  RegistryContents afterCommitting(StorageSession session, Batch batch) throws StorageException {
+    return after(batch, RegistryUnderTest.commit(session, batch));
   }
 
   /** Fails unless this is exactly the expected state; names the first records that differ. */

@@ -88,13 +88,23 @@ final class RegistryUnderTest {
     return faults;
   }
 
+  /** What the backend offers; without it, ends the test as not applicable for this reason. */
+  <T> T offered(Faults.Hook<T> hook, String otherwise) {
+    return hook.in(faults).orElseThrow(() -> new NotApplicable(otherwise));
+  }
+
   Faults.Connection offeredConnection() {
-    return faults.connection().orElseThrow(() -> new NotApplicable(TckReport.NO_CONNECTION));
+    return offered(Faults.CONNECTION, TckReport.NO_CONNECTION);
+  }
+
+  Path offeredFiles() {
+    return offered(Faults.FILES, "the backend offers no files to damage").of(target());
   }
 
   long offeredDiskBytes() {
-    return faults
-        .diskBytes()
+    return Faults.DISK_BYTES
+        .in(faults)
+        .filter(bytes -> bytes > 0)
         .orElseThrow(() -> new NotApplicable("the backend offers no disk that can run full"));
   }
 
@@ -218,11 +228,9 @@ final class RegistryUnderTest {
   }
 
   Set<Capability> capabilities() throws StorageException {
-    synchronized (opened) {
-      Storage latest = opened.peek();
-      if (latest != null) {
-        return latest.capabilities();
-      }
+    Optional<Storage> latest = latest();
+    if (latest.isPresent()) {
+      return latest.get().capabilities();
     }
     try (Storage storage = PatientOpen.of(target())) {
       return storage.capabilities();
@@ -246,7 +254,11 @@ final class RegistryUnderTest {
 
   /** A session, ready for its first commit. */
   static StorageSession lead(Storage storage) throws StorageException {
-    StorageSession session = storage.acquire("tck", Floor.NONE, timeout());
+    return lead(storage, Floor.NONE);
+  }
+
+  static StorageSession lead(Storage storage, Floor floor) throws StorageException {
+    StorageSession session = storage.acquire("tck", floor, timeout());
     session.snapshot().close();
     return session;
   }

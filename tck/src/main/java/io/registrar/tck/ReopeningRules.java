@@ -45,8 +45,7 @@ interface ReopeningRules extends RuleGroup {
     Batch batch = KeysProcess.batch();
     RegistryContents expected;
     try (Storage storage = underTest().target().openSteadily()) {
-      long version = RegistryUnderTest.commit(RegistryUnderTest.lead(storage), batch);
-      expected = RegistryContents.EMPTY.after(batch, version);
+      expected = RegistryContents.EMPTY.afterCommitting(RegistryUnderTest.lead(storage), batch);
     }
     RegistryUnderTest.read(underTest().open()).mustBe(expected, "after a restart");
   }

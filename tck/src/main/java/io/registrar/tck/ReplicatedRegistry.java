@@ -57,11 +57,7 @@ final class ReplicatedRegistry implements AutoCloseable {
   /** Starts the backend's set and commits to it, or ends the test as not applicable. */
   static ReplicatedRegistry start(RegistryUnderTest underTest) throws Exception {
     Faults.ReplicatedEngine engine =
-        underTest
-            .faults()
-            .replicas()
-            .orElseThrow(() -> new NotApplicable(TckReport.NO_REPLICAS))
-            .call();
+        underTest.offered(Faults.REPLICAS, TckReport.NO_REPLICAS).call();
     try {
       if (engine.replicas() < 1) {
         throw new HookFailed("withReplicas", "started an engine that has no replica");

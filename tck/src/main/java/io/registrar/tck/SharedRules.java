@@ -2,7 +2,6 @@ package io.registrar.tck;
 
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
-import io.registrar.spi.FencedException;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -99,14 +98,8 @@ interface SharedRules extends RuleGroup {
   }
 
   private static void mustBeFenced(StorageSession old, String when) {
-    ExpectedFailures.refused(
-        FencedException.class,
-        "a commit of the earlier session, " + when,
-        () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
-    ExpectedFailures.refused(
-        FencedException.class,
-        "confirm of the earlier session, " + when,
-        () -> old.confirm(RegistryUnderTest.timeout()));
+    ExpectedFailures.fencedCommit(old, "a commit of the earlier session, " + when);
+    ExpectedFailures.fencedConfirm(old, "confirm of the earlier session, " + when);
   }
 
   @Rule(

@@ -27,11 +27,11 @@ interface SnapshotRules extends RuleGroup {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
     RegistryContents expected =
-        write(session, RegistryContents.EMPTY, Samples.puts(RECORDS, "before"));
+        RegistryContents.EMPTY.afterCommitting(session, Samples.puts(RECORDS, "before"));
     try (Snapshot untouched = storage.read(RegistryUnderTest.timeout());
         Snapshot begun = storage.read(RegistryUnderTest.timeout())) {
       SortedMap<RecordKey, StoredRecord> first = begin(begun, 10);
-      RegistryContents now = write(session, expected, changeAll());
+      RegistryContents now = expected.afterCommitting(session, changeAll());
       RegistryContents.drain(begun, first).mustBe(expected, "a snapshot read on after a commit");
       RegistryContents.drain(untouched).mustBe(expected, "a snapshot taken before a commit");
       RegistryUnderTest.read(storage).mustBe(now, "a snapshot taken after the commit");
@@ -47,14 +47,12 @@ interface SnapshotRules extends RuleGroup {
   default void rule_4_3_anOvertakenSnapshotIsNoMixture() throws Exception {
     Storage storage = underTest().open();
     RegistryContents expected =
-        write(
-            RegistryUnderTest.lead(storage),
-            RegistryContents.EMPTY,
-            Samples.puts(RECORDS, "before"));
+        RegistryContents.EMPTY.afterCommitting(
+            RegistryUnderTest.lead(storage), Samples.puts(RECORDS, "before"));
     StorageSession overtaken = storage.acquire("old", Floor.NONE, RegistryUnderTest.timeout());
     SortedMap<RecordKey, StoredRecord> first = begin(overtaken.snapshot(), 10);
     StorageSession later = RegistryUnderTest.lead(storage);
-    write(later, expected, changeAll());
+    expected.afterCommitting(later, changeAll());
     RegistryContents seen;
     try {
       seen = RegistryContents.drain(overtaken.snapshot(), first);
@@ -93,7 +91,8 @@ interface SnapshotRules extends RuleGroup {
   default void rule_4_3_aCommitBesideTheOpenSnapshotIsRefused() throws Exception {
     Storage storage = underTest().open();
     RegistryContents before =
-        write(RegistryUnderTest.lead(storage), RegistryContents.EMPTY, Samples.puts(5, "before"));
+        RegistryContents.EMPTY.afterCommitting(
+            RegistryUnderTest.lead(storage), Samples.puts(5, "before"));
     StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
     begin(session.snapshot(), 2);
     Assertions.assertThrows(
@@ -101,7 +100,7 @@ interface SnapshotRules extends RuleGroup {
         () -> RegistryUnderTest.commit(session, Samples.put("a", "too early")));
     RegistryUnderTest.read(storage).mustBe(before, "after a commit that was too early");
     session.snapshot().close();
-    write(session, before, Samples.put("a", "in time"));
+    before.afterCommitting(session, Samples.put("a", "in time"));
   }
 
   private static SortedMap<RecordKey, StoredRecord> begin(Snapshot snapshot, int count)
@@ -124,10 +123,5 @@ interface SnapshotRules extends RuleGroup {
       }
     }
     return batch.put(Samples.key("n3999a"), Samples.text("new")).build();
-  }
-
-  private static RegistryContents write(
-      StorageSession session, RegistryContents before, Batch batch) throws Exception {
-    return before.after(batch, RegistryUnderTest.commit(session, batch));
   }
 }

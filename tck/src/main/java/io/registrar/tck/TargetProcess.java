@@ -100,9 +100,9 @@ public final class TargetProcess {
       switch (command[0]) {
         case "open" -> open();
         case "acquire" -> acquire();
-        case "commit" -> commit(Integer.parseInt(command[1]));
-        case "stream" -> stream(Integer.parseInt(command[1]));
-        case "hold" -> hold(Integer.parseInt(command[1]));
+        case "commit" -> commit(held(), Integer.parseInt(command[1]));
+        case "stream" -> stream(held(), Integer.parseInt(command[1]));
+        case "hold" -> stream(held().bare(), Integer.parseInt(command[1]));
         case "follow" -> follow(Integer.parseInt(command[1]));
         case "race" -> race(Integer.parseInt(command[1]), Integer.parseInt(command[2]));
         case "confirm" -> confirm();
@@ -133,22 +133,14 @@ public final class TargetProcess {
     out.println("acquired " + taken.epoch() + " " + taken.snapshot().version() + " " + last);
   }
 
-  private void commit(int n) throws StorageException {
-    long version = RegistryUnderTest.commit(held(), markers.batch(n));
+  private void commit(StorageSession by, int n) throws StorageException {
+    long version = RegistryUnderTest.commit(by, markers.batch(n));
     out.println("committed " + n + " " + version);
   }
 
-  private void stream(int first) throws StorageException {
+  private void stream(StorageSession by, int first) throws StorageException {
     for (int n = first; ; n++) {
-      commit(n);
-    }
-  }
-
-  private void hold(int first) throws StorageException {
-    StorageSession bare = held().bare();
-    for (int n = first; ; n++) {
-      long version = RegistryUnderTest.commit(bare, markers.batch(n));
-      out.println("committed " + n + " " + version);
+      commit(by, n);
     }
   }
 
