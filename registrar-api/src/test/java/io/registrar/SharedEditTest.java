@@ -134,6 +134,34 @@ class SharedEditTest {
     }
   }
 
+  static final class Folder {
+    public String name = "a";
+    public Folder parent = this;
+
+    String path() {
+      return (parent == null ? "" : parent.path()) + "/" + name;
+    }
+  }
+
+  @Test
+  void aValueWhoseIdHasNoEndIsRefusedAndTheWriterGoesOn() {
+    RecordType<Folder> type = RecordType.json("folder", Folder.class, Folder::path);
+    try (TestRegistrar test = TestRegistrar.of(type, JOB)) {
+      Outcome<Boolean> outcome =
+          test.perform(
+              edit -> {
+                edit.put(type, new Folder());
+                return true;
+              });
+
+      assertThat(outcome)
+          .isInstanceOfSatisfying(
+              Outcome.Refused.class, it -> assertThat(it.reason()).contains("contains itself"));
+      test.apply(edit -> putWithToken(edit, "later"));
+      assertThat(test.registry().get(JOB, "later")).isPresent();
+    }
+  }
+
   @Test
   void aBatchKeepsTheChangesOfAllThreads() {
     Batch.Builder batch = Batch.of(Header.EMPTY);

@@ -128,6 +128,10 @@ public final class Draft {
     } catch (IllegalArgumentException e) {
       throw new Refusal(
           Refusal.Cause.INVALID, "the " + type + " cannot be stored: " + Causes.message(e));
+    } catch (StackOverflowError e) { // an id function may recurse, and must not end the writer
+      throw new Refusal(
+          Refusal.Cause.INVALID,
+          "the " + type + " cannot be stored: it is nested too deeply, or contains itself");
     }
   }
 
