@@ -19,11 +19,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.apache.zookeeper.AsyncCallback.DataCallback;
+import org.apache.zookeeper.AsyncCallback.StatCallback;
+import org.apache.zookeeper.AsyncCallback.StringCallback;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -32,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Collects the answers for the {@link EnsembleVerdict} on one connection, and acts on it. It asks
- * each server until that has shown our node, or the connection ends. Thread-safe.
+ * each server until that has shown our node, or the connection ends. Its requests have callbacks,
+ * because a blocking one drops the connection after {@code zookeeper.request.timeout}. Thread-safe.
  */
 final class EnsembleCheck {
   private static final Logger LOG = LoggerFactory.getLogger(EnsembleCheck.class);
@@ -141,31 +146,42 @@ final class EnsembleCheck {
     if (mode == ServerMode.MEMBER || mode == ServerMode.UNKNOWN) {
       decided.countDown();
     }
-    try {
-      if (!created && ended.getCount() > 0) {
-        create();
-      }
-      if (mode == ServerMode.STANDALONE) {
-        byte[] data = handle.getData(ZooDefs.CONFIG_NODE, false, null);
-        config = data == null ? "" : new String(data, UTF_8);
-      }
-    } catch (KeeperException | InterruptedException e) {
-      LOG.debug("cannot ask {} for its list of servers", own, e);
+    if (!created && ended.getCount() > 0) {
+      create();
+    }
+    if (mode == ServerMode.STANDALONE) {
+      config = readConfig();
     }
     judge();
     return created && (mode == ServerMode.MEMBER || mode == ServerMode.STANDALONE);
   }
 
-  private void create() throws InterruptedException {
-    try {
-      // The client asks the list whether it contains null, at which an immutable one throws.
-      List<ACL> access = new ArrayList<>(questions.connection().access().list());
-      handle.create(node, new byte[0], access, CreateMode.EPHEMERAL);
-      created = true;
-    } catch (KeeperException e) {
-      LOG.debug("cannot create {}", node, e);
-      skipped = e.code() == KeeperException.Code.NOAUTH; // such a client cannot lead
-    }
+  private void create() {
+    // The client asks the list whether it contains null, at which an immutable one throws.
+    List<ACL> access = new ArrayList<>(questions.connection().access().list());
+    CompletableFuture<Code> answer = new CompletableFuture<>();
+    StringCallback callback = (code, path, any, name) -> answer.complete(Code.get(code));
+    handle.create(node, new byte[0], access, CreateMode.EPHEMERAL, callback, null);
+    LOG.debug("creating {}: {}", node, answer.join());
+    created = answer.join() == Code.OK;
+    skipped = answer.join() == Code.NOAUTH; // such a client cannot lead
+  }
+
+  /** Empty if the server has no list of servers, or does not show it. */
+  private String readConfig() {
+    CompletableFuture<String> text = new CompletableFuture<>();
+    DataCallback callback =
+        (code, path, any, data, stat) -> text.complete(data == null ? "" : new String(data, UTF_8));
+    handle.getData(ZooDefs.CONFIG_NODE, false, callback, null);
+    return text.join();
+  }
+
+  /** False if the node has gone with our session, or the connection has ended. */
+  private boolean stillHasNode() {
+    CompletableFuture<Code> answer = new CompletableFuture<>();
+    StatCallback callback = (code, path, any, stat) -> answer.complete(Code.get(code));
+    handle.setData(node, new byte[0], -1, callback, null);
+    return answer.join() == Code.OK;
   }
 
   private void askAll(InetSocketAddress name) {
@@ -195,11 +211,10 @@ final class EnsembleCheck {
     try (CallGate.Call call = sessions.enter()) {
       // A session is a write, which would lead a former member further from its ensemble's history.
       Node found = created && !mode.excludes(its) ? questions.find(server, node) : Node.UNKNOWN;
-      if (found == Node.ABSENT) {
-        handle.setData(node, new byte[0], -1); // fails if the node has gone with our session
+      if (found != Node.ABSENT || stillHasNode()) {
+        note(server, new Answer(ServerChoice.nameOf(server.address()), its, found));
       }
-      note(server, new Answer(ServerChoice.nameOf(server.address()), its, found));
-    } catch (ClosedException | KeeperException | InterruptedException e) {
+    } catch (ClosedException e) {
       LOG.debug("the connection to {} has ended during its check", own, e);
     }
   }

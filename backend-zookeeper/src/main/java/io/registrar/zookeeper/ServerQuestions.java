@@ -11,6 +11,8 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -34,23 +36,29 @@ record ServerQuestions(ConnectionSettings connection, ZKClientConfig config) {
 
   ServerMode mode(InetSocketAddress server, Deadline deadline) {
     boolean reached = false;
-    try (Socket socket = socket()) {
-      socket.connect(server, deadline.timeoutMillis());
+    try (Socket plain = new Socket()) {
+      plain.connect(server, deadline.timeoutMillis());
       reached = true;
-      socket.setSoTimeout(deadline.timeoutMillis());
-      socket.getOutputStream().write("srvr".getBytes(US_ASCII));
-      byte[] answer = socket.getInputStream().readNBytes(LONGEST_ANSWER);
-      return ServerMode.in(new String(answer, US_ASCII));
+      try (Socket socket = secured(plain, server)) {
+        socket.setSoTimeout(deadline.timeoutMillis());
+        socket.getOutputStream().write("srvr".getBytes(US_ASCII));
+        byte[] answer = socket.getInputStream().readNBytes(LONGEST_ANSWER);
+        return ServerMode.in(new String(answer, US_ASCII));
+      }
     } catch (IOException | X509Exception | GeneralSecurityException e) {
       LOG.debug("{} does not answer srvr", server, e);
       return !reached || e instanceof SocketTimeoutException ? ServerMode.DOWN : ServerMode.UNKNOWN;
     }
   }
 
-  private Socket socket() throws IOException, X509Exception, GeneralSecurityException {
+  /** TLS is set up only for a server that is there, because ZooKeeper may log warnings for that. */
+  private Socket secured(Socket plain, InetSocketAddress server)
+      throws IOException, X509Exception, GeneralSecurityException {
     return config.getBoolean(ZKClientConfig.SECURE_CLIENT)
-        ? tls().getSocketFactory().createSocket()
-        : new Socket();
+        ? tls()
+            .getSocketFactory()
+            .createSocket(plain, server.getHostString(), server.getPort(), true)
+        : plain;
   }
 
   private SSLContext tls() throws IOException, X509Exception, GeneralSecurityException {
@@ -76,13 +84,15 @@ record ServerQuestions(ConnectionSettings connection, ZKClientConfig config) {
 
   /** Looks for a node, in a session of its own, once the server has caught up with its leader. */
   Node find(SingleServerClients server, String node) {
-    int millis = (int) TIMEOUT.toMillis();
+    // A new session is a synced write, so a slow ensemble needs the time that its users allow it.
+    Duration limit = Collections.max(List.of(TIMEOUT, connection.sessionTimeout()));
+    int millis = (int) Math.min(Integer.MAX_VALUE, limit.toMillis());
     try (ZooKeeper client = CuratorClient.loggedIn(connection, config, server, millis, any -> {})) {
       CompletableFuture<Integer> synced = new CompletableFuture<>();
       CompletableFuture<Integer> found = new CompletableFuture<>();
       client.sync(node, (code, path, context) -> synced.complete(code), null);
       client.exists(node, false, (code, path, context, stat) -> found.complete(code), null);
-      int code = Uninterruptibly.get(Deadline.after(TIMEOUT), found);
+      int code = Uninterruptibly.get(Deadline.after(limit), found);
       if (code == Code.NONODE.intValue() && synced.join() == Code.OK.intValue()) {
         return Node.ABSENT;
       }

@@ -15,10 +15,12 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -112,6 +114,28 @@ class StandaloneServersTest {
       assertThat(storage.warnings()).isEmpty();
       assertThat(checkNodes(storage)).isOne();
       assertThat(Registries.read(storage)).isEqualTo(Map.of("a", "1"));
+    }
+  }
+
+  @Test
+  void aServerThatIsSlowerThanTheClientsRequestTimeoutIsAccepted() throws Exception {
+    Path config = Files.writeString(directory.resolve("client"), "zookeeper.request.timeout=20");
+    try (EmbeddedServer one = server("one");
+        TcpProxy first = TcpProxy.to(one.address());
+        TcpProxy second = TcpProxy.to(one.address())) {
+      Registries.open(url(one.connectString())).close();
+      first.delay(Direction.TO_CLIENT, Duration.ofMillis(100));
+      second.delay(Direction.TO_CLIENT, Duration.ofMillis(100));
+
+      try (Storage storage =
+          Registries.open(
+              url(name(first), name(second)), Map.of("zk_client_config", config.toString()))) {
+        lead(storage);
+        Registries.commit(Registries.lead(storage), "a", "1");
+
+        assertThat(Registries.read(storage)).isEqualTo(Map.of("a", "1"));
+        assertThat(storage.warnings()).isEmpty();
+      }
     }
   }
 
