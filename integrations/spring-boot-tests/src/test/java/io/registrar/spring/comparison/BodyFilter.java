@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.io.StringWriter;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.ContentCachingRequestWrapper;
@@ -87,6 +90,14 @@ enum BodyFilter {
       @Override
       public @Nullable String getHeader(String name) {
         return name.equalsIgnoreCase("Content-Encoding") ? null : super.getHeader(name);
+      }
+
+      /** Tomcat's RemoteIpFilter copies the headers by their names, and would bring it back. */
+      @Override
+      public Enumeration<String> getHeaderNames() {
+        List<String> names = Collections.list(super.getHeaderNames());
+        names.removeIf("Content-Encoding"::equalsIgnoreCase);
+        return Collections.enumeration(names);
       }
     };
   }
