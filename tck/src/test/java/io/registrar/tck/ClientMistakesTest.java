@@ -2,6 +2,8 @@ package io.registrar.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.tck.fault.internal.MachineLoad;
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.wire.ClientMistake;
 import io.registrar.tck.wire.MistakenClientProvider;
 import io.registrar.tck.wire.WireServer;
@@ -14,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +43,7 @@ class ClientMistakesTest {
   private static final Map<ClientMistake, Future<List<Throwable>>> BROKEN =
       new EnumMap<>(ClientMistake.class);
   private static final List<Future<List<Throwable>>> CORRECT = new ArrayList<>();
+  private static final Map<ClientMistake, String> STARVED = new ConcurrentHashMap<>();
 
   @AutoClose private static WireServer server;
   @AutoClose private static Workers workers;
@@ -94,17 +98,29 @@ class ClientMistakesTest {
   })
   void aMistakeIsPutDownToItsRule(ClientMistake made, String rule, String words) throws Throwable {
     List<Throwable> failures = failuresOf(Objects.requireNonNull(BROKEN.get(made)));
-    assertThat(failures).singleElement().isInstanceOf(RuleBroken.class);
-    assertThat(failures.get(0).getMessage())
-        .startsWith("rule " + rule)
-        .contains(words.split(";", -1));
+    try {
+      assertThat(failures).singleElement().isInstanceOf(RuleBroken.class);
+      assertThat(failures.get(0).getMessage())
+          .startsWith("rule " + rule)
+          .contains(words.split(";", -1));
+    } catch (AssertionError missed) {
+      String starved = STARVED.get(made);
+      if (starved != null) { // the kit then blames no late call, and a trial can miss its fault
+        throw new MachineTooBusy(starved + ", which may explain this: " + missed.getMessage());
+      }
+      throw missed;
+    }
   }
 
   private static Future<List<Throwable>> begin(ClientMistake made, String test) {
     return workers.start(
         () -> {
           MISTAKE.set(made);
-          return BrokenStoragesTest.run(Mistaken.class, MistakenClientProvider.class, test);
+          MachineLoad load = MachineLoad.watch();
+          List<Throwable> failures =
+              BrokenStoragesTest.run(Mistaken.class, MistakenClientProvider.class, test);
+          load.starvation().ifPresent(how -> STARVED.put(made, how));
+          return failures;
         });
   }
 
