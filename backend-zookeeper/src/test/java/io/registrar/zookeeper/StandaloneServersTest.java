@@ -140,6 +140,23 @@ class StandaloneServersTest {
   }
 
   @Test
+  void aSlowServerHasTheSessionTimeoutToShowANode() throws Exception {
+    try (EmbeddedServer one = EmbeddedServer.start(directory, 0, Duration.ofMinutes(1));
+        TcpProxy slow = TcpProxy.to(one.address());
+        Storage storage =
+            Registries.open(url(one.connectString()), Map.of("zk_session_timeout", "60secs"))) {
+      ConnectionSettings connection = ((ZooKeeperStorage) storage).ensemble().connection();
+      ServerQuestions questions =
+          new ServerQuestions(connection, CuratorClient.clientConfig(connection, 0));
+      // The new session and the question take one such answer each.
+      slow.delay(Direction.TO_CLIENT, ServerQuestions.TIMEOUT.multipliedBy(3).dividedBy(5));
+
+      assertThat(questions.find(new SingleServerClients(slow.address()), "/m"))
+          .isEqualTo(EnsembleVerdict.Node.PRESENT);
+    }
+  }
+
+  @Test
   void aLoginThatMayOnlyReadIsNotChecked() throws Exception {
     try (EmbeddedServer one = server("one");
         EmbeddedServer two = server("two")) {
