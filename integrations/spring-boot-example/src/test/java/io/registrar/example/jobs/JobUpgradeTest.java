@@ -34,8 +34,9 @@ class JobUpgradeTest {
   private static final Map<String, String> VERSIONS =
       Map.of(
           "3c81d95", "1.0.0", "f1aa403", "1.1.0", "d96520c", "1.2.0", "c8a2f76", "1.3.0", "eb6df49",
-          "1.4.0", "624ba06", "1.5.0", "e4617c8", "1.6.0", "e711e7f", "1.7.0", "6732dc1", "1.8.0");
-  private static final String COMMIT = System.getProperty("registrar.release", "6732dc1");
+          "1.4.0", "624ba06", "1.5.0", "e4617c8", "1.6.0", "e711e7f", "1.7.0", "6732dc1", "1.8.0",
+          "cd87239", "1.9.0");
+  private static final String COMMIT = System.getProperty("registrar.release", "cd87239");
   private static final String OLD = VERSIONS.get(COMMIT);
   private static final boolean FIRST = "1.0.0".equals(OLD);
   private static final String NEW = "today";
