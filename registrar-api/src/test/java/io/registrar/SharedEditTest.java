@@ -1,21 +1,32 @@
 package io.registrar;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Named.named;
 
+import io.registrar.record.Codec;
 import io.registrar.record.RecordType;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.testing.TestRegistrar;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** An operation is stored whole or not at all, whichever threads use its edit. */
 class SharedEditTest {
@@ -59,6 +70,80 @@ class SharedEditTest {
       assertThat(test.registry().all(JOB).count()).isEqualTo(THREADS * EACH);
       assertThat(tokens.stream().distinct().count()).isEqualTo(THREADS * EACH);
     }
+  }
+
+  /** While one thread is inside a codec, no change of another may come between. */
+  @ParameterizedTest
+  @MethodSource("changes")
+  void aChangeWaitsForAPutThatIsUnderWay(Operation<?> change) {
+    CountDownLatch encoding = new CountDownLatch(1);
+    CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
+    RecordType<String> slow =
+        RecordType.of(
+            "slow",
+            new Codec<String>() {
+              @Override
+              public String decode(byte[] bytes) {
+                return new String(bytes, UTF_8);
+              }
+
+              @Override
+              public byte[] encode(String value, byte @Nullable [] previous) {
+                encoding.countDown();
+                mayGoOn.join();
+                return value.getBytes(UTF_8);
+              }
+            },
+            value -> value);
+    try (TestRegistrar test = TestRegistrar.of(JOB, slow)) {
+      test.apply(edit -> putWithToken(edit, "old"));
+      boolean waited =
+          test.apply(
+              edit -> {
+                var putting = new FutureTask<>(() -> step(it -> it.put(slow, "a")).perform(edit));
+                new Thread(putting, "putting").start();
+                await().pollInterval(Duration.ofMillis(2)).until(() -> encoding.getCount() == 0);
+                var changing = new FutureTask<>(() -> change.perform(edit));
+                Thread other = new Thread(changing, "changing");
+                other.start();
+                await()
+                    .pollInterval(Duration.ofMillis(2))
+                    .until(() -> changing.isDone() || other.getState() == Thread.State.WAITING);
+                boolean waits = !changing.isDone();
+                mayGoOn.complete(null);
+                await()
+                    .pollInterval(Duration.ofMillis(2))
+                    .until(() -> putting.isDone() && changing.isDone());
+                return waits;
+              });
+      assertThat(waited).isTrue();
+      List<Job> led = test.registry().all(JOB).toList();
+      test.failOver();
+      assertThat(test.registry().all(JOB)).containsExactlyElementsOf(led);
+      assertThat(test.registry().get(slow, "a")).isPresent();
+    }
+  }
+
+  static Stream<Named<Operation<?>>> changes() {
+    return Stream.of(
+        named("put", step(edit -> edit.put(JOB, new Job("new")))),
+        named("remove", step(edit -> edit.remove(JOB, "old"))),
+        named("takeBack", step(edit -> edit.takeBack(JOB, "none"))),
+        named("audit", step(edit -> edit.audit("done", JOB, "old", ""))),
+        named("decision", step(edit -> edit.decision("done", JOB, "old", ""))),
+        named("fencingToken", step(RegistryEdit::fencingToken)),
+        named("keepNotes", step(RegistryEdit::keepNotes)));
+  }
+
+  private interface Step {
+    void take(RegistryEdit edit) throws Refusal;
+  }
+
+  private static Operation<?> step(Step step) {
+    return edit -> {
+      step.take(edit);
+      return true;
+    };
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Mutex;
 import io.registrar.internal.ReplaceableServer;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
@@ -44,6 +45,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
   /** Settings change and replicas are promoted, while no other login may be due for long. */
   private static final Duration SURVEY_PERIOD = Duration.ofSeconds(10);
 
+  private final Mutex closing = new Mutex();
   private final Database database;
   private final Limits limits;
   private final RightsMonitor rights;
@@ -319,14 +321,16 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
   }
 
   @Override
-  public synchronized void close() {
-    if (closed) {
-      return;
+  public void close() {
+    try (Mutex held = closing.hold()) {
+      if (closed) {
+        return;
+      }
+      closed = true;
+      election.close();
+      List.copyOf(resources).forEach(Resource::close);
+      database.close();
     }
-    closed = true;
-    election.close();
-    List.copyOf(resources).forEach(Resource::close);
-    database.close();
   }
 
   /** A resource that is closed with its storage. */

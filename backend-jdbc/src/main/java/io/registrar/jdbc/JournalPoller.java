@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.Mutex;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.spi.ChangeEvent;
@@ -21,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Condition;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -48,10 +50,12 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
    */
   private static final Duration LAST_POLL = Duration.ofMillis(500);
 
+  private final Mutex lock = new Mutex();
+  private final Condition unused = lock.newCondition();
   private final JdbcStorage storage;
   private final PollSchedule schedule;
 
-  @GuardedBy("this")
+  @GuardedBy("lock")
   private @Nullable BoundedConnection inUse;
 
   private final ExecutorService polls =
@@ -122,11 +126,16 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
     }
   }
 
-  private synchronized Future<ChangeEvent> beginPoll() throws ClosedException {
-    requireNotClosed();
-    schedule.pollBegins();
-    overdue = Deadline.after(ANSWER);
-    return polls.submit(this::poll);
+  private Future<ChangeEvent> beginPoll() throws ClosedException {
+    lock.lock();
+    try {
+      requireNotClosed();
+      schedule.pollBegins();
+      overdue = Deadline.after(ANSWER);
+      return polls.submit(this::poll);
+    } finally {
+      lock.unlock();
+    }
   }
 
   private ChangeEvent poll() throws StorageException {
@@ -162,17 +171,27 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
     }
   }
 
-  private synchronized void use(@Nullable BoundedConnection connection) {
-    inUse = connection;
-    notifyAll();
+  private void use(@Nullable BoundedConnection connection) {
+    lock.lock();
+    try {
+      inUse = connection;
+      unused.signalAll();
+    } finally {
+      lock.unlock();
+    }
   }
 
-  private synchronized boolean awaitUnused(long time, TimeUnit unit) throws InterruptedException {
-    Deadline deadline = Deadline.after(Duration.ofNanos(unit.toNanos(time)));
-    while (inUse != null && !deadline.hasPassed()) {
-      TimeUnit.NANOSECONDS.timedWait(this, deadline.leftNanos());
+  private boolean awaitUnused(long time, TimeUnit unit) throws InterruptedException {
+    lock.lock();
+    try {
+      Deadline deadline = Deadline.after(Duration.ofNanos(unit.toNanos(time)));
+      while (inUse != null && !deadline.hasPassed()) {
+        unused.awaitNanos(deadline.leftNanos());
+      }
+      return inUse == null;
+    } finally {
+      lock.unlock();
     }
-    return inUse == null;
   }
 
   private ChangeEvent step(Handle handle, long polled) throws SQLException {
@@ -197,13 +216,18 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   }
 
   @Override
-  public synchronized void close() {
-    schedule.end();
-    polls.shutdown();
-    Uninterruptibly.await(Deadline.after(LAST_POLL), this::awaitUnused);
-    if (inUse != null) {
-      inUse.abort();
+  public void close() {
+    lock.lock();
+    try {
+      schedule.end();
+      polls.shutdown();
+      Uninterruptibly.await(Deadline.after(LAST_POLL), this::awaitUnused);
+      if (inUse != null) {
+        inUse.abort();
+      }
+      storage.untrack(this);
+    } finally {
+      lock.unlock();
     }
-    storage.untrack(this);
   }
 }

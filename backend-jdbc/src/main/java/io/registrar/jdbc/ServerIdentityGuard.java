@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Mutex;
 import io.registrar.internal.ReplaceableServer;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerReplacements;
@@ -27,6 +28,7 @@ final class ServerIdentityGuard {
   private static final String SYSTEM_ID = "system_id";
   private static final String TIMELINE = "timeline";
 
+  private final Mutex lock = new Mutex();
   private final String registry;
   private final Optional<Long> accepted;
   private final String acceptOption;
@@ -57,31 +59,33 @@ final class ServerIdentityGuard {
    * @param server the server on which it was found
    * @throws UnfitServerException if they do not match
    */
-  synchronized void expect(HeadRow head, ServerState server) throws UnfitServerException {
-    explicitlyAccepted = accepted.isPresent() && accepted.get() == server.systemId();
-    systemId = explicitlyAccepted || head.systemId() == 0 ? server.systemId() : head.systemId();
-    timeline = explicitlyAccepted || head.timeline() == 0 ? server.timeline() : head.timeline();
-    if (awaitsAcceptance(server)) {
-      server.requireFit();
-      throw new UnfitServerException(
-          UnfitServerException.Reason.UNACCEPTED,
-          otherSystem(server)
-              + acceptCommand(server)
-              + ", or start with "
-              + acceptOption
-              + "="
-              + server.systemId());
-    }
-    require(server);
-    if (server.systemId() == 0) {
-      LOG.warn(
-          "The server does not report its system identifier (pg_control_system): another"
-              + " server, or a copy, in its place will not be noticed.");
-    }
-    if (server.timeline() == 0) {
-      LOG.warn(
-          "The server does not report its timeline (pg_walfile_name): neither a promoted"
-              + " standby nor a returning old primary will be noticed.");
+  void expect(HeadRow head, ServerState server) throws UnfitServerException {
+    try (Mutex held = lock.hold()) {
+      explicitlyAccepted = accepted.isPresent() && accepted.get() == server.systemId();
+      systemId = explicitlyAccepted || head.systemId() == 0 ? server.systemId() : head.systemId();
+      timeline = explicitlyAccepted || head.timeline() == 0 ? server.timeline() : head.timeline();
+      if (awaitsAcceptance(server)) {
+        server.requireFit();
+        throw new UnfitServerException(
+            UnfitServerException.Reason.UNACCEPTED,
+            otherSystem(server)
+                + acceptCommand(server)
+                + ", or start with "
+                + acceptOption
+                + "="
+                + server.systemId());
+      }
+      require(server);
+      if (server.systemId() == 0) {
+        LOG.warn(
+            "The server does not report its system identifier (pg_control_system): another"
+                + " server, or a copy, in its place will not be noticed.");
+      }
+      if (server.timeline() == 0) {
+        LOG.warn(
+            "The server does not report its timeline (pg_walfile_name): neither a promoted"
+                + " standby nor a returning old primary will be noticed.");
+      }
     }
   }
 
@@ -92,24 +96,26 @@ final class ServerIdentityGuard {
    *
    * @param seen an earlier result of {@link #toRemember}
    */
-  synchronized void recall(Map<String, Long> seen) {
-    long last = seen.getOrDefault(TIMELINE, 0L);
-    long system = seen.getOrDefault(SYSTEM_ID, 0L);
-    if (isExpected(system)) {
-      if (!explicitlyAccepted && last > timeline) {
+  void recall(Map<String, Long> seen) {
+    try (Mutex held = lock.hold()) {
+      long last = seen.getOrDefault(TIMELINE, 0L);
+      long system = seen.getOrDefault(SYSTEM_ID, 0L);
+      if (isExpected(system)) {
+        if (!explicitlyAccepted && last > timeline) {
+          timeline = Math.toIntExact(last);
+        }
+      } else if (successions.isPresent() && seen.containsKey(ReplaceableServer.STILL_RUNNING)) {
+        systemId = system;
         timeline = Math.toIntExact(last);
+        explicitlyAccepted = false;
       }
-    } else if (successions.isPresent() && seen.containsKey(ReplaceableServer.STILL_RUNNING)) {
-      systemId = system;
-      timeline = Math.toIntExact(last);
-      explicitlyAccepted = false;
     }
   }
 
   /** Leaves the known system for good, if this primary was accepted as its successor. */
   void followAcceptance(ServerState server, Connection connection) throws SQLException {
     long known;
-    synchronized (this) {
+    try (Mutex held = lock.hold()) {
       if (systemId == null || !awaitsAcceptance(server) || server.objection().isPresent()) {
         return;
       }
@@ -132,65 +138,71 @@ final class ServerIdentityGuard {
     }
   }
 
-  private synchronized void follow(long old, ServerReplacements.Successor next) {
-    if (systemId != null && systemId == old) {
-      LOG.warn(
-          "The registry {} is now on the system {}, which was accepted in place of {}.",
-          registry,
-          next.systemId(),
-          old);
-      systemId = next.systemId();
-      timeline = next.timeline();
-      explicitlyAccepted = false;
+  private void follow(long old, ServerReplacements.Successor next) {
+    try (Mutex held = lock.hold()) {
+      if (systemId != null && systemId == old) {
+        LOG.warn(
+            "The registry {} is now on the system {}, which was accepted in place of {}.",
+            registry,
+            next.systemId(),
+            old);
+        systemId = next.systemId();
+        timeline = next.timeline();
+        explicitlyAccepted = false;
+      }
     }
   }
 
   /** The system identifier and the highest timeline seen. */
-  synchronized Map<String, Long> toRemember() {
-    return systemId == null || (systemId == 0 && timeline == 0)
-        ? Map.of()
-        : Map.of(SYSTEM_ID, systemId, TIMELINE, (long) timeline);
+  Map<String, Long> toRemember() {
+    try (Mutex held = lock.hold()) {
+      return systemId == null || (systemId == 0 && timeline == 0)
+          ? Map.of()
+          : Map.of(SYSTEM_ID, systemId, TIMELINE, (long) timeline);
+    }
   }
 
   /**
    * @throws UnfitServerException if this server may not be used, or is not the one that the
    *     registry is on
    */
-  synchronized void require(ServerState server) throws UnfitServerException {
-    server.requireFit();
-    if (systemId == null) {
-      return; // the head was not read yet
+  void require(ServerState server) throws UnfitServerException {
+    try (Mutex held = lock.hold()) {
+      server.requireFit();
+      if (systemId == null) {
+        return; // the head was not read yet
+      }
+      if (awaitsAcceptance(server)) {
+        throw new UnfitServerException(
+            UnfitServerException.Reason.REPLACED,
+            otherSystem(server)
+                + restartAdvice.getOrDefault(server.systemId(), acceptCommand(server)));
+      }
+      if (!isExpected(server.systemId())) {
+        throw new UnfitServerException(
+            UnfitServerException.Reason.OTHER_SYSTEM,
+            otherSystem(server) + "give " + acceptOption + "=" + server.systemId());
+      }
+      if (isReplaced(server)) {
+        throw new UnfitServerException(
+            UnfitServerException.Reason.REPLACED,
+            "it is on timeline "
+                + server.timeline()
+                + " of the system "
+                + server.systemId()
+                + ", and the registry "
+                + registry
+                + " was seen on timeline "
+                + timeline
+                + ": this is the old primary of a failover, or an old copy; waiting for the new"
+                + " primary. If that is permanently lost, and the registry should continue from"
+                + " here, give "
+                + acceptOption
+                + "="
+                + server.systemId());
+      }
+      notice(server);
     }
-    if (awaitsAcceptance(server)) {
-      throw new UnfitServerException(
-          UnfitServerException.Reason.REPLACED,
-          otherSystem(server)
-              + restartAdvice.getOrDefault(server.systemId(), acceptCommand(server)));
-    }
-    if (!isExpected(server.systemId())) {
-      throw new UnfitServerException(
-          UnfitServerException.Reason.OTHER_SYSTEM,
-          otherSystem(server) + "give " + acceptOption + "=" + server.systemId());
-    }
-    if (isReplaced(server)) {
-      throw new UnfitServerException(
-          UnfitServerException.Reason.REPLACED,
-          "it is on timeline "
-              + server.timeline()
-              + " of the system "
-              + server.systemId()
-              + ", and the registry "
-              + registry
-              + " was seen on timeline "
-              + timeline
-              + ": this is the old primary of a failover, or an old copy; waiting for the new"
-              + " primary. If that is permanently lost, and the registry should continue from"
-              + " here, give "
-              + acceptOption
-              + "="
-              + server.systemId());
-    }
-    notice(server);
   }
 
   private boolean awaitsAcceptance(ServerState server) {
@@ -221,51 +233,61 @@ final class ServerIdentityGuard {
   /**
    * Follows a promotion, if this is a primary on a later timeline. Its predecessor is then left.
    */
-  synchronized void notice(ServerState server) {
-    boolean primary = isKnown(server) && server.objection().isEmpty() && !server.unclaimed();
-    if (primary && timeline != 0 && server.timeline() > timeline) {
-      LOG.warn(
-          "The registry {} is now on timeline {} of the system {}; it was on {}: a standby was"
-              + " promoted. Unless the standby was synchronous,"
-              + " commits that the old primary acknowledged to an earlier master but did not"
-              + " replicate may be lost.",
-          registry,
-          server.timeline(),
-          systemId,
-          timeline);
-      timeline = server.timeline();
-      promotions++;
+  void notice(ServerState server) {
+    try (Mutex held = lock.hold()) {
+      boolean primary = isKnown(server) && server.objection().isEmpty() && !server.unclaimed();
+      if (primary && timeline != 0 && server.timeline() > timeline) {
+        LOG.warn(
+            "The registry {} is now on timeline {} of the system {}; it was on {}: a standby was"
+                + " promoted. Unless the standby was synchronous,"
+                + " commits that the old primary acknowledged to an earlier master but did not"
+                + " replicate may be lost.",
+            registry,
+            server.timeline(),
+            systemId,
+            timeline);
+        timeline = server.timeline();
+        promotions++;
+      }
     }
   }
 
   /** Whether the registry's server has been identified. */
-  synchronized boolean isGuarding() {
-    return systemId != null;
+  boolean isGuarding() {
+    try (Mutex held = lock.hold()) {
+      return systemId != null;
+    }
   }
 
   /**
    * Whether a later timeline of this server has been seen, or the registry is on another system.
    */
-  synchronized boolean isReplaced(ServerState server) {
-    return awaitsAcceptance(server) || (server.timeline() != 0 && server.timeline() < timeline);
+  boolean isReplaced(ServerState server) {
+    try (Mutex held = lock.hold()) {
+      return awaitsAcceptance(server) || (server.timeline() != 0 && server.timeline() < timeline);
+    }
   }
 
   /** Whether this is certainly the server that the registry was on last, or its successor. */
-  synchronized boolean isKnown(ServerState server) {
-    return systemId != null && isExpected(server.systemId()) && !isReplaced(server);
+  boolean isKnown(ServerState server) {
+    try (Mutex held = lock.hold()) {
+      return systemId != null && isExpected(server.systemId()) && !isReplaced(server);
+    }
   }
 
   /** Whether this primary is more likely to hold the registry than one listed earlier. */
-  synchronized boolean prefers(ServerState server, ServerState earlier) {
-    boolean expected = isExpected(server.systemId());
-    if (expected != isExpected(earlier.systemId())) {
-      return expected;
-    } else if (server.systemId() != earlier.systemId()) {
-      return earlier.systemId() == ServerState.NO_TABLES;
+  boolean prefers(ServerState server, ServerState earlier) {
+    try (Mutex held = lock.hold()) {
+      boolean expected = isExpected(server.systemId());
+      if (expected != isExpected(earlier.systemId())) {
+        return expected;
+      } else if (server.systemId() != earlier.systemId()) {
+        return earlier.systemId() == ServerState.NO_TABLES;
+      }
+      return server.timeline() == earlier.timeline()
+          ? earlier.unclaimed() && !server.unclaimed()
+          : server.timeline() > earlier.timeline();
     }
-    return server.timeline() == earlier.timeline()
-        ? earlier.unclaimed() && !server.unclaimed()
-        : server.timeline() > earlier.timeline();
   }
 
   /** An unknown system identifier matches any. */
@@ -275,7 +297,9 @@ final class ServerIdentityGuard {
   }
 
   /** The server's timeline, and the number of timeline changes accepted so far. */
-  synchronized Map<String, Long> gauges() {
-    return Map.of(TIMELINE, (long) timeline, "timeline_changes", promotions);
+  Map<String, Long> gauges() {
+    try (Mutex held = lock.hold()) {
+      return Map.of(TIMELINE, (long) timeline, "timeline_changes", promotions);
+    }
   }
 }

@@ -244,15 +244,13 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   private void marked(String id, @Nullable Outcome<Agent> outcome, @Nullable Throwable failure) {
-    synchronized (this) {
-      if (failure != null) {
-        missing.failed(id);
-        if (missing.pause(sinceRecovery())) {
-          LOG.warn(
-              "cannot mark agents unreachable; retrying in one second: {}", failure.toString());
-        }
-        return;
+    if (failure != null) {
+      if (pausesAfterFailure(id)) {
+        LOG.warn("cannot mark agents unreachable; retrying in one second: {}", failure.toString());
       }
+      return;
+    }
+    synchronized (this) {
       if (outcome instanceof Outcome.Unchanged<Agent>) {
         missing.failed(id); // its pending registration may have been refused since
         return;
@@ -265,6 +263,11 @@ public final class AgentFailover implements AutoCloseable {
     if (outcome instanceof Outcome.Applied<Agent> applied) {
       tell(() -> listener.unreachable(applied.result()));
     }
+  }
+
+  private synchronized boolean pausesAfterFailure(String id) {
+    missing.failed(id);
+    return missing.pause(sinceRecovery());
   }
 
   private void prune() {

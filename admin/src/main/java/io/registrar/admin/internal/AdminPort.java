@@ -19,6 +19,7 @@ import io.registrar.admin.internal.route.Extension;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.watch.WatchFeed;
 import io.registrar.admin.internal.watch.WatchResource;
+import io.registrar.internal.Mutex;
 import io.registrar.leader.LeaderElector;
 import java.net.URI;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  * and passes them to {@link #server}. The order is: listen, {@link #attach}, close.
  */
 public final class AdminPort implements AutoCloseable {
+  private final Mutex closing = new Mutex();
   private final AdminSettings settings;
   private final Leader leader;
   private final HttpThreads threads = new HttpThreads();
@@ -114,9 +116,11 @@ public final class AdminPort implements AutoCloseable {
 
   /** Completes the requests in flight, and releases the port. Idempotent. */
   @Override
-  public synchronized void close() {
-    for (Runnable next = closers.poll(); next != null; next = closers.poll()) {
-      next.run();
+  public void close() {
+    try (Mutex held = closing.hold()) {
+      for (Runnable next = closers.poll(); next != null; next = closers.poll()) {
+        next.run();
+      }
     }
   }
 }

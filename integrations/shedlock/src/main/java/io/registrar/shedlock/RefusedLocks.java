@@ -17,13 +17,18 @@ final class RefusedLocks {
 
   private final Set<String> logged = new HashSet<>();
 
-  synchronized void note(String id) {
-    if (logged.size() < MOST && logged.add(id)) {
+  void note(String id) {
+    int number = numberIfNew(id);
+    if (number > 0) { // outside the monitor, because an appender may wait
       LOG.info(
           "the lock '{}' is never granted here, because this instance never leads; its method runs"
               + " nowhere unless the instances that can lead schedule it too{}",
           id,
-          logged.size() == MOST ? "; further locks are not logged" : "");
+          number == MOST ? "; further locks are not logged" : "");
     }
+  }
+
+  private synchronized int numberIfNew(String id) {
+    return logged.size() < MOST && logged.add(id) ? logged.size() : 0;
   }
 }

@@ -4,6 +4,7 @@ import io.registrar.Ages;
 import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.internal.Causes;
+import io.registrar.internal.Mutex;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
@@ -25,13 +26,14 @@ import org.slf4j.LoggerFactory;
 /**
  * One run of an operation: the records as it has left them, and its notes for the history.
  *
- * <p>An operation may share its edit among threads. So all mutable state is guarded by this, and
- * nothing changes after {@link #end}, when the writer reads the collections without the lock.
+ * <p>An operation may share its edit among threads. So all mutable state is guarded by one lock,
+ * and nothing changes after {@link #end}, when the writer reads the collections without the lock.
  */
 public final class Draft {
   private static final Logger LOG = LoggerFactory.getLogger(Draft.class);
   public static final int MAX_SUBJECTS_LENGTH = 16 * 1024; // characters in one entry
 
+  private final Mutex lock = new Mutex();
   private final Principal principal;
   private final Ages ages;
   private final Instant now;
@@ -91,105 +93,121 @@ public final class Draft {
    * Issues a token and forces a commit. The commit proves that this master still leads, and raises
    * the version so that later tokens are higher.
    */
-  public synchronized long fencingToken() throws Refusal {
-    requireRunning();
-    tokens = tokens.andOneMore(firstTokens);
-    forceCommit();
-    return tokens.last();
-  }
-
-  public synchronized Tokens tokens() {
-    return tokens;
-  }
-
-  /** Forces a commit even if the operation changes no record. */
-  public synchronized void forceCommit() {
-    requireRunning();
-    changed.add(RegistryHeader.NO_RECORD); // a batch must not be empty
-  }
-
-  public synchronized <V> void put(RecordType<V> type, V value) throws Refusal {
-    requireRunning();
-    try {
-      RecordKey key = type.keyOf(value);
-      Records with = records.with(type, value);
-      if (with != records) {
-        if (!key.equals(
-            type.keyOf(value))) { // the batch would lack a record that its digest counts
-          throw new IllegalArgumentException(
-              "its id changed during the put; let no other thread change the value");
-        }
-        records = with;
-        changed.add(key);
-        if (spareCopies != null && SpareCopy.needed(type, value, now).isEmpty()) {
-          dropSpareCopy(key);
-        }
-      }
-    } catch (IllegalArgumentException e) {
-      throw new Refusal(
-          Refusal.Cause.INVALID, "the " + type + " cannot be stored: " + Causes.message(e));
-    } catch (StackOverflowError e) { // an id function may recurse, and must not end the writer
-      throw new Refusal(
-          Refusal.Cause.INVALID,
-          "the " + type + " cannot be stored: it is nested too deeply, or contains itself");
+  public long fencingToken() throws Refusal {
+    try (Mutex held = lock.hold()) {
+      requireRunning();
+      tokens = tokens.andOneMore(firstTokens);
+      forceCommit();
+      return tokens.last();
     }
   }
 
-  public synchronized void remove(RecordType<?> type, String id) throws Refusal {
-    requireRunning();
-    try {
-      RecordKey key = type.key(id);
-      Records without = records.without(key);
-      if (without != records) {
-        records = without;
-        changed.add(key);
-        dropSpareCopy(key);
+  public Tokens tokens() {
+    try (Mutex held = lock.hold()) {
+      return tokens;
+    }
+  }
+
+  /** Forces a commit even if the operation changes no record. */
+  public void forceCommit() {
+    try (Mutex held = lock.hold()) {
+      requireRunning();
+      changed.add(RegistryHeader.NO_RECORD); // a batch must not be empty
+    }
+  }
+
+  public <V> void put(RecordType<V> type, V value) throws Refusal {
+    try (Mutex held = lock.hold()) {
+      requireRunning();
+      try {
+        RecordKey key = type.keyOf(value);
+        Records with = records.with(type, value);
+        if (with != records) {
+          if (!key.equals(
+              type.keyOf(value))) { // the batch would lack a record that its digest counts
+            throw new IllegalArgumentException(
+                "its id changed during the put; let no other thread change the value");
+          }
+          records = with;
+          changed.add(key);
+          if (spareCopies != null && SpareCopy.needed(type, value, now).isEmpty()) {
+            dropSpareCopy(key);
+          }
+        }
+      } catch (IllegalArgumentException e) {
+        throw new Refusal(
+            Refusal.Cause.INVALID, "the " + type + " cannot be stored: " + Causes.message(e));
+      } catch (StackOverflowError e) { // an id function may recurse, and must not end the writer
+        throw new Refusal(
+            Refusal.Cause.INVALID,
+            "the " + type + " cannot be stored: it is nested too deeply, or contains itself");
       }
-    } catch (IllegalArgumentException e) {
-      throw new Refusal(Refusal.Cause.INVALID, Causes.message(e));
+    }
+  }
+
+  public void remove(RecordType<?> type, String id) throws Refusal {
+    try (Mutex held = lock.hold()) {
+      requireRunning();
+      try {
+        RecordKey key = type.key(id);
+        Records without = records.without(key);
+        if (without != records) {
+          records = without;
+          changed.add(key);
+          dropSpareCopy(key);
+        }
+      } catch (IllegalArgumentException e) {
+        throw new Refusal(Refusal.Cause.INVALID, Causes.message(e));
+      }
     }
   }
 
   /** Stores these very bytes, whatever the record's type makes of them. */
-  public synchronized void putStored(StoredRecord stored) {
-    requireRunning();
-    RecordKey key = stored.key();
-    // Moving the record onto its own key keeps only its bytes, as if read from storage, so that its
-    // unknown fields are preserved.
-    records = records.without(key).with(Verbatim.typeOf(key), stored.value()).withMoved(key, key);
-    changed.add(key);
+  public void putStored(StoredRecord stored) {
+    try (Mutex held = lock.hold()) {
+      requireRunning();
+      RecordKey key = stored.key();
+      // Moving the record onto its own key keeps only its bytes, as if read from storage, so that
+      // its
+      // unknown fields are preserved.
+      records = records.without(key).with(Verbatim.typeOf(key), stored.value()).withMoved(key, key);
+      changed.add(key);
+    }
   }
 
-  public synchronized <V> void takeBack(RecordType<V> type, String id) throws Refusal {
-    requireRunning();
-    try {
-      RecordKey aside = new RecordKey(SetAside.KIND, id);
-      byte[] value =
-          records
-              .bytes(aside)
-              .filter(kept -> id.startsWith(type.kind() + "/"))
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException("no record of this type and id was set aside"));
-      if (SpareCopy.isId(id)) {
-        // Skip spare copies: taking one back would fail if its record still exists, or revive a
-        // record that has since been removed.
-        return;
+  public <V> void takeBack(RecordType<V> type, String id) throws Refusal {
+    try (Mutex held = lock.hold()) {
+      requireRunning();
+      try {
+        RecordKey aside = new RecordKey(SetAside.KIND, id);
+        byte[] value =
+            records
+                .bytes(aside)
+                .filter(kept -> id.startsWith(type.kind() + "/"))
+                .orElseThrow(
+                    () ->
+                        new IllegalArgumentException(
+                            "no record of this type and id was set aside"));
+        if (SpareCopy.isId(id)) {
+          // Skip spare copies: taking one back would fail if its record still exists, or revive a
+          // record that has since been removed.
+          return;
+        }
+        V decoded = type.codec().decode(value);
+        RecordKey place = type.keyOf(decoded);
+        if (records.bytes(place).isPresent()) {
+          throw new IllegalArgumentException("there is a record " + place + " already");
+        }
+        records = records.withMoved(aside, place);
+        changed.add(aside);
+        changed.add(place);
+        if (SpareCopy.needed(type, decoded, now).isPresent()) {
+          keepSpareCopy(place, value);
+        }
+      } catch (IllegalArgumentException e) {
+        throw new Refusal(
+            Refusal.Cause.INVALID, "the " + type + " cannot be taken back: " + Causes.message(e));
       }
-      V decoded = type.codec().decode(value);
-      RecordKey place = type.keyOf(decoded);
-      if (records.bytes(place).isPresent()) {
-        throw new IllegalArgumentException("there is a record " + place + " already");
-      }
-      records = records.withMoved(aside, place);
-      changed.add(aside);
-      changed.add(place);
-      if (SpareCopy.needed(type, decoded, now).isPresent()) {
-        keepSpareCopy(place, value);
-      }
-    } catch (IllegalArgumentException e) {
-      throw new Refusal(
-          Refusal.Cause.INVALID, "the " + type + " cannot be taken back: " + Causes.message(e));
     }
   }
 
@@ -213,49 +231,68 @@ public final class Draft {
     }
   }
 
-  public synchronized void audit(
-      String action, RecordType<?> type, Collection<String> ids, String detail) {
-    requireRunning();
-    List<String> subjects = new ArrayList<>();
-    int length = 0;
-    for (String id : ids) {
-      if (length > 0 && length + id.length() > MAX_SUBJECTS_LENGTH) {
-        notes.add(new AuditNote(action, type.kind(), List.copyOf(subjects), detail));
-        subjects.clear();
-        length = 0;
+  public void audit(String action, RecordType<?> type, Collection<String> ids, String detail) {
+    try (Mutex held = lock.hold()) {
+      requireRunning();
+      List<String> subjects = new ArrayList<>();
+      int length = 0;
+      for (String id : ids) {
+        if (length > 0 && length + id.length() > MAX_SUBJECTS_LENGTH) {
+          notes.add(new AuditNote(action, type.kind(), List.copyOf(subjects), detail));
+          subjects.clear();
+          length = 0;
+        }
+        subjects.add(id);
+        length += id.length();
       }
-      subjects.add(id);
-      length += id.length();
-    }
-    if (!subjects.isEmpty()) {
-      notes.add(new AuditNote(action, type.kind(), List.copyOf(subjects), detail));
+      if (!subjects.isEmpty()) {
+        notes.add(new AuditNote(action, type.kind(), List.copyOf(subjects), detail));
+      }
     }
   }
 
-  public synchronized void keepNotes() {
-    requireRunning();
-    forceAudit = !notes.isEmpty();
+  public void keepNotes() {
+    try (Mutex held = lock.hold()) {
+      requireRunning();
+      forceAudit = !notes.isEmpty();
+    }
   }
 
-  public synchronized void decisions(
-      String action, RecordType<?> type, Collection<String> ids, String detail) {
-    int before = notes.size();
-    audit(action, type, ids, detail);
-    decided.addAll(notes.subList(before, notes.size()));
+  public void decisions(String action, RecordType<?> type, Collection<String> ids, String detail) {
+    try (Mutex held = lock.hold()) {
+      int before = notes.size();
+      audit(action, type, ids, detail);
+      decided.addAll(notes.subList(before, notes.size()));
+    }
+  }
+
+  /** A change that must see those of all threads. */
+  public interface LastChange {
+    void make(Draft edit) throws Refusal;
+  }
+
+  /** Makes a change and {@linkplain #end ends}, with no other thread's change between. */
+  public void endWith(LastChange last) throws Refusal {
+    try (Mutex held = lock.hold()) {
+      last.make(this);
+      end();
+    }
   }
 
   /** Waits for a change that is under way, and makes all later ones throw. Idempotent. */
-  public synchronized void end() {
-    if (ended) {
-      return;
-    }
-    ended = true;
-    if (spareCopies != null && !spareCopies.isEmpty()) {
-      LOG.warn(
-          "an operation takes back {} records that may expire within a day, such as {}, so their"
-              + " values also stay set aside; to keep such a record, put it with a newer stamp",
-          spareCopies.size(),
-          spareCopies.keySet().iterator().next());
+  public void end() {
+    try (Mutex held = lock.hold()) {
+      if (ended) {
+        return;
+      }
+      ended = true;
+      if (spareCopies != null && !spareCopies.isEmpty()) {
+        LOG.warn(
+            "an operation takes back {} records that may expire within a day, such as {}, so their"
+                + " values also stay set aside; to keep such a record, put it with a newer stamp",
+            spareCopies.size(),
+            spareCopies.keySet().iterator().next());
+      }
     }
   }
 
@@ -266,35 +303,45 @@ public final class Draft {
   }
 
   /** The audit notes that are decisions. */
-  public synchronized List<AuditNote> decided() {
+  public List<AuditNote> decided() {
     return decided;
   }
 
   /** Raises the registry's feature level in this operation's commit. */
-  public synchronized void raiseLevel(int wanted) {
-    level = wanted;
+  public void raiseLevel(int wanted) {
+    try (Mutex held = lock.hold()) {
+      level = wanted;
+    }
   }
 
   /** Makes this operation's commit the final one in the current storage. */
-  public synchronized void commitMove(MoveCommit where) {
-    moveCommit = where;
-    forceCommit();
+  public void commitMove(MoveCommit where) {
+    try (Mutex held = lock.hold()) {
+      moveCommit = where;
+      forceCommit();
+    }
   }
 
-  public synchronized @Nullable MoveCommit moveCommit() {
-    return moveCommit;
+  public @Nullable MoveCommit moveCommit() {
+    try (Mutex held = lock.hold()) {
+      return moveCommit;
+    }
   }
 
   /** The level to raise the registry to; 0 if it is to stay where it is. */
-  public synchronized int level() {
-    return level;
+  public int level() {
+    try (Mutex held = lock.hold()) {
+      return level;
+    }
   }
 
-  public synchronized boolean isChanged() {
-    return !changed.isEmpty() || forceAudit || level > 0;
+  public boolean isChanged() {
+    try (Mutex held = lock.hold()) {
+      return !changed.isEmpty() || forceAudit || level > 0;
+    }
   }
 
-  public synchronized Set<RecordKey> changed() {
+  public Set<RecordKey> changed() {
     return changed;
   }
 
@@ -302,7 +349,7 @@ public final class Draft {
     return records;
   }
 
-  public synchronized List<AuditNote> notes() {
+  public List<AuditNote> notes() {
     return notes;
   }
 }

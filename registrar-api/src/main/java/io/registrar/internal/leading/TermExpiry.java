@@ -81,10 +81,7 @@ final class TermExpiry implements Expirer.Writer {
   private <R> DraftOperation<R> timed(DraftOperation<R> operation) {
     return edit -> {
       R result = operation.perform(edit);
-      synchronized (edit) { // the clock must see the last change of any thread
-        clock.afterOperation(edit);
-        edit.end();
-      }
+      edit.endWith(clock::afterOperation);
       return result;
     };
   }

@@ -1,13 +1,16 @@
 package io.registrar.internal.standing;
 
+import io.registrar.internal.Mutex;
 import io.registrar.spi.support.Deadline;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Holds a master's {@link Standing}, into which all its threads report. Thread-safe. */
 public final class StandingCell {
+  private final Mutex lock = new Mutex();
+  private final Condition reported = lock.newCondition();
   private volatile Standing now;
 
   private volatile UnaryOperator<Standing> present = UnaryOperator.identity();
@@ -33,18 +36,22 @@ public final class StandingCell {
     return now.phase();
   }
 
-  public synchronized void report(StandingEvent event) {
-    now = now.after(event);
-    notifyAll();
+  public void report(StandingEvent event) {
+    try (Mutex held = lock.hold()) {
+      now = now.after(event);
+      reported.signalAll();
+    }
   }
 
   /** The first standing that meets the condition, or the last one when time is up. */
-  public synchronized Standing await(Predicate<Standing> condition, Deadline deadline)
+  public Standing await(Predicate<Standing> condition, Deadline deadline)
       throws InterruptedException {
-    while (!condition.test(get()) && !deadline.hasPassed()) {
-      TimeUnit.NANOSECONDS.timedWait(this, deadline.leftNanos());
+    try (Mutex held = lock.hold()) {
+      while (!condition.test(get()) && !deadline.hasPassed()) {
+        reported.awaitNanos(deadline.leftNanos());
+      }
+      return get();
     }
-    return get();
   }
 
   /** Returns a reporter that can be muted, for a thread that may outlive its term or storage. */

@@ -2,6 +2,7 @@ package io.registrar.internal.time;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.Ages;
+import io.registrar.internal.Mutex;
 import io.registrar.internal.time.Interval.Trust;
 import java.time.Clock;
 import java.time.Duration;
@@ -30,6 +31,7 @@ public final class TwoClocks implements Ages {
   private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
   private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
 
+  private final Mutex lock = new Mutex();
   private final Clock local;
   private final StampLags lags;
   private final LongSupplier nanoTime;
@@ -45,21 +47,21 @@ public final class TwoClocks implements Ages {
   private volatile @Nullable Reading operatorReading;
 
   /** How far the local clock was ahead when that was last logged; negative if it was behind. */
-  @GuardedBy("this")
+  @GuardedBy("lock")
   private Duration loggedSkew = Duration.ZERO;
 
   /** Of this term's stamps, the one that is earliest when extrapolated; null until the first. */
-  @GuardedBy("this")
+  @GuardedBy("lock")
   private @Nullable Reading slowestStamp;
 
-  @GuardedBy("this")
+  @GuardedBy("lock")
   private MeasuredTime measured;
 
   /**
    * In milliseconds since 1970, the highest of: the stamps noted in this term, its start by the
    * local clock, and the ends of the earlier terms' intervals.
    */
-  @GuardedBy("this")
+  @GuardedBy("lock")
   private long highestStamp;
 
   public TwoClocks(Clock local, LongSupplier nanoTime) {
@@ -93,8 +95,11 @@ public final class TwoClocks implements Ages {
   /** Records a reading of another machine's clock. */
   public void read(Instant time) {
     storageReading = reference(time);
-    synchronized (this) {
+    lock.lock();
+    try {
       measured = measured.vouchedFor(led(), leastStamp());
+    } finally {
+      lock.unlock();
     }
     saveLags();
     if (operatorReading == null) {
@@ -117,18 +122,23 @@ public final class TwoClocks implements Ages {
   }
 
   @Override
-  public synchronized Instant corrected(Instant time) {
-    Duration behind =
-        ahead()
-            .map(Duration::negated)
-            .filter(it -> it.compareTo(TimeEvidence.MIN_CORRECTED) >= 0)
-            .orElse(Duration.ZERO);
-    Instant stamp = Millis.shift(local.instant(), behind);
-    if (slowestStamp == null || stamp.isBefore(extrapolate(slowestStamp))) {
-      slowestStamp = new Reading(stamp, nanoTime.getAsLong());
+  public Instant corrected(Instant time) {
+    lock.lock();
+    try {
+      Duration behind =
+          ahead()
+              .map(Duration::negated)
+              .filter(it -> it.compareTo(TimeEvidence.MIN_CORRECTED) >= 0)
+              .orElse(Duration.ZERO);
+      Instant stamp = Millis.shift(local.instant(), behind);
+      if (slowestStamp == null || stamp.isBefore(extrapolate(slowestStamp))) {
+        slowestStamp = new Reading(stamp, nanoTime.getAsLong());
+      }
+      lags.stamped(stamp, noteLag());
+      return Millis.shift(time, behind);
+    } finally {
+      lock.unlock();
     }
-    lags.stamped(stamp, noteLag());
-    return Millis.shift(time, behind);
   }
 
   /**
@@ -136,18 +146,23 @@ public final class TwoClocks implements Ages {
    * time by that clock. Without a second clock, the term's start plus the monotonic time since then
    * serves as the second clock.
    */
-  private synchronized Instant noteLag() {
-    Optional<Instant> other = other();
-    Instant second = other.orElseGet(() -> extrapolate(begin));
-    Instant now = local.instant();
-    Instant later = second.isAfter(now) ? second : now;
-    if (other.isPresent()) {
-      lags.forgetAfter(later);
+  private Instant noteLag() {
+    lock.lock();
+    try {
+      Optional<Instant> other = other();
+      Instant second = other.orElseGet(() -> extrapolate(begin));
+      Instant now = local.instant();
+      Instant later = second.isAfter(now) ? second : now;
+      if (other.isPresent()) {
+        lags.forgetAfter(later);
+      }
+      if (slowestStamp != null) {
+        lags.found(extrapolate(slowestStamp), later);
+      }
+      return later;
+    } finally {
+      lock.unlock();
     }
-    if (slowestStamp != null) {
-      lags.found(extrapolate(slowestStamp), later);
-    }
-    return later;
   }
 
   /**
@@ -164,24 +179,34 @@ public final class TwoClocks implements Ages {
     return evidence().cutoff(kept).before();
   }
 
-  synchronized TimeEvidence evidence() {
-    boolean confirmed = operatorReading != null;
-    Optional<TimeEvidence.Reference> reference =
-        other().map(time -> new TimeEvidence.Reference(time, confirmed));
-    Instant wall = local.instant();
-    if (reference.isPresent()) {
-      noteLag();
+  TimeEvidence evidence() {
+    lock.lock();
+    try {
+      boolean confirmed = operatorReading != null;
+      Optional<TimeEvidence.Reference> reference =
+          other().map(time -> new TimeEvidence.Reference(time, confirmed));
+      Instant wall = local.instant();
+      if (reference.isPresent()) {
+        noteLag();
+      }
+      return new TimeEvidence(wall, led(), reference, measured, lags.evidence());
+    } finally {
+      lock.unlock();
     }
-    return new TimeEvidence(wall, led(), reference, measured, lags.evidence());
   }
 
   /** Notes a stamp that is about to be committed, and returns how far it can be trusted. */
-  synchronized Trust stamped(Instant stamp) {
-    long millis = Millis.of(stamp);
-    Trust trust = trustOf(millis);
-    measured = measured.stamped(led(), millis, trust);
-    highestStamp = Math.max(highestStamp, millis);
-    return trust;
+  Trust stamped(Instant stamp) {
+    lock.lock();
+    try {
+      long millis = Millis.of(stamp);
+      Trust trust = trustOf(millis);
+      measured = measured.stamped(led(), millis, trust);
+      highestStamp = Math.max(highestStamp, millis);
+      return trust;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private Trust trustOf(long stamp) {
@@ -199,11 +224,16 @@ public final class TwoClocks implements Ages {
     return Millis.of(later(latest(), extrapolate(begin))) - TimeEvidence.MIN_CORRECTED.toMillis();
   }
 
-  synchronized void tick(long shortestRetention) {
-    boolean sure = storageReading != null || slowestStamp == null;
-    measured =
-        measured.ticked(
-            led(), Millis.of(latest()), sure ? Trust.SURE : Trust.UNCHECKED, shortestRetention);
+  void tick(long shortestRetention) {
+    lock.lock();
+    try {
+      boolean sure = storageReading != null || slowestStamp == null;
+      measured =
+          measured.ticked(
+              led(), Millis.of(latest()), sure ? Trust.SURE : Trust.UNCHECKED, shortestRetention);
+    } finally {
+      lock.unlock();
+    }
   }
 
   boolean hasStorageReading() {
@@ -214,24 +244,39 @@ public final class TwoClocks implements Ages {
    * Whether a later term could need the time measured in this term to expire records whose
    * retention is {@code kept}.
    */
-  synchronized boolean needsLedger(Duration kept) {
-    return storageReading == null
-        || measured.lowestStamp(led(), Millis.of(kept), (it, own) -> it.trust() != Trust.SURE)
-            != Long.MAX_VALUE;
+  boolean needsLedger(Duration kept) {
+    lock.lock();
+    try {
+      return storageReading == null
+          || measured.lowestStamp(led(), Millis.of(kept), (it, own) -> it.trust() != Trust.SURE)
+              != Long.MAX_VALUE;
+    } finally {
+      lock.unlock();
+    }
   }
 
   /**
    * Returns the intervals so far, plus one of zero length that records {@code stamp} as the lower
    * bound for later stamps.
    */
-  synchronized List<Interval> toStore(Instant stamp) {
-    List<Interval> all = measured.toStore(led(), leastStamp());
-    all.add(new Interval(0, Millis.of(stamp), trustOf(Millis.of(stamp))));
-    return all;
+  List<Interval> toStore(Instant stamp) {
+    lock.lock();
+    try {
+      List<Interval> all = measured.toStore(led(), leastStamp());
+      all.add(new Interval(0, Millis.of(stamp), trustOf(Millis.of(stamp))));
+      return all;
+    } finally {
+      lock.unlock();
+    }
   }
 
-  synchronized Duration untilReached(Instant stamp) {
-    return Duration.ofMillis(Math.max(0, Millis.of(stamp) - highestStamp));
+  Duration untilReached(Instant stamp) {
+    lock.lock();
+    try {
+      return Duration.ofMillis(Math.max(0, Millis.of(stamp) - highestStamp));
+    } finally {
+      lock.unlock();
+    }
   }
 
   Instant latest() {
@@ -263,21 +308,26 @@ public final class TwoClocks implements Ages {
   }
 
   /** Logs only when the skew changes, not at every reading. */
-  private synchronized void logSkew(String source) {
-    Duration ahead = ahead().orElse(Duration.ZERO);
-    if (ahead.minus(loggedSkew).abs().compareTo(MIN_LOGGED_SKEW) < 0) {
-      return;
-    }
-    loggedSkew = ahead;
-    if (ahead.abs().compareTo(MIN_LOGGED_SKEW) < 0) {
-      LOG.info("this machine's clock again agrees with the time that {}", source);
-    } else {
-      LOG.warn(
-          "this machine's clock is {} {} the time that {}: correct the wrong one; until then records"
-              + " are stamped by the later clock, and expire only if they are old by both",
-          roughly(ahead.abs()),
-          ahead.isNegative() ? "behind" : "ahead of",
-          source);
+  private void logSkew(String source) {
+    lock.lock();
+    try {
+      Duration ahead = ahead().orElse(Duration.ZERO);
+      if (ahead.minus(loggedSkew).abs().compareTo(MIN_LOGGED_SKEW) < 0) {
+        return;
+      }
+      loggedSkew = ahead;
+      if (ahead.abs().compareTo(MIN_LOGGED_SKEW) < 0) {
+        LOG.info("this machine's clock again agrees with the time that {}", source);
+      } else {
+        LOG.warn(
+            "this machine's clock is {} {} the time that {}: correct the wrong one; until then records"
+                + " are stamped by the later clock, and expire only if they are old by both",
+            roughly(ahead.abs()),
+            ahead.isNegative() ? "behind" : "ahead of",
+            source);
+      }
+    } finally {
+      lock.unlock();
     }
   }
 

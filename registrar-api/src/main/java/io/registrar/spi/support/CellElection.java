@@ -1,5 +1,6 @@
 package io.registrar.spi.support;
 
+import io.registrar.internal.Mutex;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
@@ -29,6 +30,7 @@ public final class CellElection implements Election, AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(200);
   private static final Duration LAST_CALLS = Duration.ofMillis(900);
 
+  private final Mutex closing = new Mutex();
   private final CellDriver seat;
   private final CellCalls asking;
 
@@ -125,18 +127,20 @@ public final class CellElection implements Election, AutoCloseable {
    * Blocks for at most 5 seconds; a thread in a hung call of the cell ends with it. Idempotent.
    */
   @Override
-  public synchronized void close() {
-    if (holding.isClosed()) {
-      return;
-    }
-    boolean hasWritten = seat.close();
-    // End the campaign's calls first, so that the release also finds a bid that was under way.
-    boolean ended = asking.close(Deadline.after(LAST_CALLS));
-    if (hasWritten) {
-      CellLeadership.release(seat, holding);
-    }
-    if (!holding.close(Deadline.after(LAST_CALLS)) || !ended) {
-      LOG.warn("The election at {} was closed while a call of its cell hangs.", seat.place());
+  public void close() {
+    try (Mutex held = closing.hold()) {
+      if (holding.isClosed()) {
+        return;
+      }
+      boolean hasWritten = seat.close();
+      // End the campaign's calls first, so that the release also finds a bid that was under way.
+      boolean ended = asking.close(Deadline.after(LAST_CALLS));
+      if (hasWritten) {
+        CellLeadership.release(seat, holding);
+      }
+      if (!holding.close(Deadline.after(LAST_CALLS)) || !ended) {
+        LOG.warn("The election at {} was closed while a call of its cell hangs.", seat.place());
+      }
     }
   }
 }

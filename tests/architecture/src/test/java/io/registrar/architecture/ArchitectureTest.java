@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,6 +61,18 @@ class ArchitectureTest {
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
               "io.registrar.spi", "io.registrar.spi.internal", "java..", "org.jspecify..");
+
+  /** {@code Mutex} says why, and {@code VirtualThreadsTest} runs the usual calls. */
+  @ArchTest
+  static final ArchRule whatWaitsInAProgramsCallHasNoMonitor =
+      noMethods()
+          .that()
+          .areDeclaredInClassesThat()
+          .haveNameMatching(
+              ".*[.](Draft|TwoClocks|StandingCell|CellElection|AdminPort|LogWriter|JdbcStorage"
+                  + "|JournalPoller|ServerIdentityGuard|(Log|Jdbc|ZooKeeper|LevelDb)Session)")
+          .should()
+          .haveModifier(JavaModifier.SYNCHRONIZED);
 
   @ArchTest
   static void theCoreLooksForNoFurtherInternalInterface(JavaClasses classes) {
