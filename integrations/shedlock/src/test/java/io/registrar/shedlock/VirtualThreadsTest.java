@@ -6,6 +6,7 @@ import io.registrar.tck.fault.ChildJvm;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A program's call holds no monitor of ours while it waits for the user's code, a peer or a server.
  * Up to Java 23, it would stop all virtual threads of a JVM that has one carrier.
  */
+@Tag("slow")
 class VirtualThreadsTest {
   private static final List<String> ONE_CARRIER =
       List.of(
