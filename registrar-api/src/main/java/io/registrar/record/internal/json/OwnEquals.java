@@ -19,7 +19,7 @@ enum OwnEquals {
   FINAL;
 
   private static final ClassValue<OwnEquals> KNOWN =
-      new ClassValue<>() {
+      new ClassCache<>() {
         @Override
         protected OwnEquals computeValue(Class<?> type) {
           return find(type);
