@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.disk.OwnerFile;
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 class LockWatchTest {
   private static final String OF_ANOTHER_CONTAINER = "process 1\ntoken 0123456789ab\n";
@@ -51,6 +55,24 @@ class LockWatchTest {
   void anotherOwnerOfTheSameFileIsFoundAlsoWithTheSameProcessId() throws IOException {
     Files.writeString(file, OF_ANOTHER_CONTAINER);
     assertThat(watch.taken()).isPresent();
+  }
+
+  /**
+   * A second copy of the class signs as a master in another container does: it begins afresh, with
+   * the same process id, host and user. A real process with our id would need root.
+   */
+  @Test
+  void anOwnerWithTheSameProcessIdSignsDifferently() throws Exception {
+    URL[] classes = {codeOf(LockWatch.class), codeOf(LoggerFactory.class)};
+    try (var other = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
+      Method signed = other.loadClass(LockWatch.class.getName()).getMethod("signed", String.class);
+      Files.writeString(file, (String) signed.invoke(null, "process 1"));
+    }
+    assertThat(watch.taken()).isPresent();
+  }
+
+  private static URL codeOf(Class<?> type) {
+    return type.getProtectionDomain().getCodeSource().getLocation();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.MemberAddress;
@@ -138,6 +139,32 @@ class JoinCheckTest {
     }
   }
 
+  /** Every cluster has a member 1, so an id says nothing about who calls. */
+  @Test
+  void onlyTheVeryProcessThatHasAnsweredIsSpared() throws ConnectionRejectedException {
+    InetAddress from = InetAddress.getLoopbackAddress();
+    Hello ours = hello(1, "1@10.0.0.1:1");
+    Hello namesake =
+        new Hello(
+            new PeerIdentity(new Member(new MemberId(1), new Incarnation(99)), LOG),
+            ours.addresses(),
+            Optional.empty());
+    ConnectionThreads threads = new ConnectionThreads("look-ups");
+    try {
+      JoinCheck check = check("1@10.0.1.1:1", threads, Duration.ofMinutes(1));
+      check.checkAnswer(ours, from);
+
+      check.checkCaller(ours, from);
+      for (Hello stranger : List.of(namesake, hello(2, "1@10.0.0.1:1"))) {
+        assertThatThrownBy(() -> check.checkCaller(stranger, from))
+            .isInstanceOf(ConnectionRejectedException.class)
+            .hasMessageContaining("agree in no address");
+      }
+    } finally {
+      threads.close();
+    }
+  }
+
   /** Only the first dials, as behind a firewall. */
   @ParameterizedTest
   @CsvSource({"true,false", "false,true", "false,false"})
@@ -222,16 +249,8 @@ class JoinCheckTest {
 
   /** Uses no network, so that none of these addresses is dialed. */
   private Optional<String> refusal(String ours, String theirs, Duration patience) {
-    var book = new AddressBook();
-    MemberAddress.readMembers(ours).forEach(book::put);
     ConnectionThreads threads = new ConnectionThreads("look-ups");
-    JoinCheck check =
-        new JoinCheck(
-            ClusterIdentity.NONE,
-            () -> new PeerIdentity(member(3), NO_LOG),
-            book,
-            new AddressComparison(this::resolve, threads, patience),
-            new ClusterWarnings(TestPeer.options(3, 0), Optional.empty()));
+    JoinCheck check = check(ours, threads, patience);
     try {
       check.checkCaller(hello(1, theirs), InetAddress.getLoopbackAddress());
       return Optional.empty();
@@ -240,6 +259,17 @@ class JoinCheckTest {
     } finally {
       threads.close();
     }
+  }
+
+  private JoinCheck check(String ours, ConnectionThreads threads, Duration patience) {
+    var book = new AddressBook();
+    MemberAddress.readMembers(ours).forEach(book::put);
+    return new JoinCheck(
+        ClusterIdentity.NONE,
+        () -> new PeerIdentity(member(3), NO_LOG),
+        book,
+        new AddressComparison(this::resolve, threads, patience),
+        new ClusterWarnings(TestPeer.options(3, 0), Optional.empty()));
   }
 
   private InetAddress[] resolve(String host) throws UnknownHostException {
