@@ -1,17 +1,18 @@
 package io.registrar.internal.standing;
 
-import io.registrar.internal.Mutex;
 import io.registrar.spi.support.Deadline;
-import java.util.concurrent.locks.Condition;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Holds a master's {@link Standing}, into which all its threads report. Thread-safe. */
 public final class StandingCell {
-  private final Mutex lock = new Mutex();
-  private final Condition reported = lock.newCondition();
   private volatile Standing now;
+
+  /** Awaited in place of the monitor, in which a virtual thread would keep its carrier. */
+  private volatile CountDownLatch nextReport = new CountDownLatch(1);
 
   private volatile UnaryOperator<Standing> present = UnaryOperator.identity();
 
@@ -36,21 +37,24 @@ public final class StandingCell {
     return now.phase();
   }
 
-  public void report(StandingEvent event) {
-    try (Mutex held = lock.hold()) {
-      now = now.after(event);
-      reported.signalAll();
-    }
+  public synchronized void report(StandingEvent event) {
+    CountDownLatch awaited = nextReport;
+    CountDownLatch next = new CountDownLatch(1);
+    now = now.after(event);
+    nextReport = next;
+    awaited.countDown();
   }
 
   /** The first standing that meets the condition, or the last one when time is up. */
   public Standing await(Predicate<Standing> condition, Deadline deadline)
       throws InterruptedException {
-    try (Mutex held = lock.hold()) {
-      while (!condition.test(get()) && !deadline.hasPassed()) {
-        reported.awaitNanos(deadline.leftNanos());
+    while (true) {
+      CountDownLatch next = nextReport; // first, so that no report is missed
+      Standing found = get();
+      if (condition.test(found) || deadline.hasPassed()) {
+        return found;
       }
-      return get();
+      next.await(deadline.leftNanos(), TimeUnit.NANOSECONDS);
     }
   }
 

@@ -69,7 +69,7 @@ class ArchitectureTest {
           .that()
           .areDeclaredInClassesThat()
           .haveNameMatching(
-              ".*[.](Draft|TwoClocks|StandingCell|CellElection|AdminPort|LogWriter|JdbcStorage"
+              ".*[.](Draft|TwoClocks|CellElection|AdminPort|LogWriter|JdbcStorage"
                   + "|JournalPoller|ServerIdentityGuard|(Log|Jdbc|ZooKeeper|LevelDb)Session)")
           .should()
           .haveModifier(JavaModifier.SYNCHRONIZED);
