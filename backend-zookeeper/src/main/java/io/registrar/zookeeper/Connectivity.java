@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.state.ConnectionState;
@@ -10,19 +11,20 @@ import org.apache.curator.framework.state.ConnectionStateListener;
  * clock, so it outlasts its timeout by as much as that clock is set back. Thread-safe.
  */
 final class Connectivity implements ConnectionStateListener {
-  private boolean connected;
+  /** Open while there is a connection. A wait on a monitor would pin a virtual thread. */
+  private volatile CountDownLatch connected = new CountDownLatch(1);
 
   @Override
   public synchronized void stateChanged(CuratorFramework client, ConnectionState state) {
-    connected = state.isConnected();
-    notifyAll();
+    if (state.isConnected()) {
+      connected.countDown();
+    } else if (connected.getCount() == 0) {
+      connected = new CountDownLatch(1);
+    }
   }
 
   /** Waits at most this long, and returns whether there is a connection. */
-  synchronized boolean await(long time, TimeUnit unit) throws InterruptedException {
-    if (!connected) {
-      unit.timedWait(this, time);
-    }
-    return connected;
+  boolean await(long time, TimeUnit unit) throws InterruptedException {
+    return connected.await(time, unit);
   }
 }

@@ -1,6 +1,8 @@
 package io.registrar.zookeeper;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.internal.DamageAdvice;
+import io.registrar.internal.Mutex;
 import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RecordKey;
@@ -13,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
@@ -28,8 +31,15 @@ import org.apache.zookeeper.data.ACL;
 final class KnownNodes {
   private final Layout layout;
   private final List<ACL> access;
+  private final Mutex lock = new Mutex();
+
+  @GuardedBy("lock")
   private final Map<String, SizeClass> records = new HashMap<>();
+
+  @GuardedBy("lock")
   private final Set<Integer> slots = new HashSet<>();
+
+  @GuardedBy("lock")
   private final Set<String> listed = new HashSet<>();
 
   KnownNodes(Layout layout, Access access) {
@@ -38,83 +48,104 @@ final class KnownNodes {
   }
 
   /** Lists the buckets that {@link #plan} must know for a batch. */
-  synchronized void prepare(
-      EnsembleClient ensemble, Batch batch, FenceAndHead at, Deadline deadline)
+  void prepare(EnsembleClient ensemble, Batch batch, FenceAndHead at, Deadline deadline)
       throws StorageException, NoAnswerException {
-    if (listed.size() == Layout.BUCKETS) {
-      return;
-    }
-    List<String> buckets =
-        Stream.concat(batch.puts().stream().map(StoredRecord::key), batch.deletes().stream())
-            .map(key -> layout.bucketOf(NodeName.of(key, SizeClass.UP_TO_4K)))
-            .filter(bucket -> !listed.contains(bucket))
-            .distinct()
-            .toList();
-    if (!buckets.isEmpty()) {
-      list(ensemble, buckets, at, deadline);
+    lock.lock();
+    try {
+      if (listed.size() == Layout.BUCKETS) {
+        return;
+      }
+      List<String> buckets =
+          Stream.concat(batch.puts().stream().map(StoredRecord::key), batch.deletes().stream())
+              .map(key -> layout.bucketOf(NodeName.of(key, SizeClass.UP_TO_4K)))
+              .distinct()
+              .collect(Collectors.toCollection(ArrayList::new));
+      buckets.removeAll(listed);
+      if (!buckets.isEmpty()) {
+        list(ensemble, buckets, at, deadline);
+      }
+    } finally {
+      lock.unlock();
     }
   }
 
-  synchronized NodeListing list(
+  NodeListing list(
       EnsembleClient ensemble, List<String> buckets, FenceAndHead at, Deadline deadline)
       throws StorageException, NoAnswerException {
-    NodeListing listing = NodeListing.of(ensemble, layout, buckets, at, deadline);
-    Map<String, SizeClass> found = new HashMap<>();
-    for (NodeName name : listing.records()) {
-      SizeClass other = found.put(name.base(), name.capacity());
-      if (other != null) {
-        throw new DamagedException(
-            DamageAdvice.salvageAfter(
-                "delete one of the nodes that are named below",
-                "two ZooKeeper nodes hold one record: "
-                    + layout.record(name)
-                    + " and "
-                    + layout.record(new NodeName(name.base(), other))));
+    lock.lock();
+    try {
+      NodeListing listing = NodeListing.of(ensemble, layout, buckets, at, deadline);
+      Map<String, SizeClass> found = new HashMap<>();
+      for (NodeName name : listing.records()) {
+        SizeClass other = found.put(name.base(), name.capacity());
+        if (other != null) {
+          throw new DamagedException(
+              DamageAdvice.salvageAfter(
+                  "delete one of the nodes that are named below",
+                  "two ZooKeeper nodes hold one record: "
+                      + layout.record(name)
+                      + " and "
+                      + layout.record(new NodeName(name.base(), other))));
+        }
       }
+      records.putAll(found);
+      slots.addAll(listing.slots());
+      listed.addAll(buckets);
+      return listing;
+    } finally {
+      lock.unlock();
     }
-    records.putAll(found);
-    slots.addAll(listing.slots());
-    listed.addAll(buckets);
-    return listing;
   }
 
   /** The request that commits a batch: the head update first, then the journal, then records. */
-  synchronized PlannedCommit plan(Batch batch, FenceAndHead from, long version) {
-    HeadNode next = new HeadNode(version, from.epoch(), batch.header());
-    List<Op> moves = from.replaceHead(layout, next);
-    List<Op> changes = new ArrayList<>();
-    List<NodeName> touched = new ArrayList<>();
-    Map<String, SizeClass> written = new HashMap<>();
-    Set<String> deleted = new HashSet<>();
-    for (StoredRecord put : batch.puts()) {
-      NodeName name = put(put, changes, touched);
-      written.put(name.base(), name.capacity());
-    }
-    for (RecordKey key : batch.deletes()) {
-      String base = NodeName.baseOf(key);
-      SizeClass capacity = records.get(base);
-      if (capacity != null) {
-        delete(new NodeName(base, capacity), changes, touched);
-        deleted.add(base);
+  PlannedCommit plan(Batch batch, FenceAndHead from, long version) {
+    lock.lock();
+    try {
+      HeadNode next = new HeadNode(version, from.epoch(), batch.header());
+      List<Op> moves = from.replaceHead(layout, next);
+      List<Op> changes = new ArrayList<>();
+      List<NodeName> touched = new ArrayList<>();
+      Map<String, SizeClass> written = new HashMap<>();
+      Set<String> deleted = new HashSet<>();
+      for (StoredRecord put : batch.puts()) {
+        NodeName name = put(put, changes, touched);
+        written.put(name.base(), name.capacity());
       }
+      for (RecordKey key : batch.deletes()) {
+        String base = NodeName.baseOf(key);
+        SizeClass capacity = records.get(base);
+        if (capacity != null) {
+          delete(new NodeName(base, capacity), changes, touched);
+          deleted.add(base);
+        }
+      }
+      int slot = JournalEntry.slot(version);
+      List<Op> request = new ArrayList<>(moves);
+      request.add(
+          write(
+              layout.journalSlot(slot),
+              JournalEntry.of(version, from.version(), next.epoch(), touched).encode(),
+              slots.contains(slot)));
+      request.addAll(changes);
+      return new PlannedCommit(
+          request, moves.size() - 1, next, () -> apply(slot, written, deleted));
+    } finally {
+      lock.unlock();
     }
-    int slot = JournalEntry.slot(version);
-    List<Op> request = new ArrayList<>(moves);
-    request.add(
-        write(
-            layout.journalSlot(slot),
-            JournalEntry.of(version, from.version(), next.epoch(), touched).encode(),
-            slots.contains(slot)));
-    request.addAll(changes);
-    return new PlannedCommit(request, moves.size() - 1, next, () -> apply(slot, written, deleted));
   }
 
-  private synchronized void apply(int slot, Map<String, SizeClass> written, Set<String> deleted) {
-    slots.add(slot);
-    records.putAll(written);
-    records.keySet().removeAll(deleted);
+  private void apply(int slot, Map<String, SizeClass> written, Set<String> deleted) {
+    lock.lock();
+    try {
+      slots.add(slot);
+      records.putAll(written);
+      records.keySet().removeAll(deleted);
+    } finally {
+      lock.unlock();
+    }
   }
 
+  @GuardedBy("lock")
   private NodeName put(StoredRecord put, List<Op> changes, List<NodeName> touched) {
     byte[] data = RecordNode.encode(put);
     String base = NodeName.baseOf(put.key());

@@ -4,12 +4,19 @@ import io.registrar.spi.ClosedException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 
 /** Admits calls until a storage is closed, and lets the closer wait for calls in progress. */
 public final class CallGate {
   private final String what;
   private int running;
   private volatile boolean closed;
+
+  /**
+   * Guarded by this; null until somebody waits. A wait on the monitor would pin a virtual thread.
+   */
+  private @Nullable CountDownLatch emptied;
 
   public CallGate(String what) {
     this.what = what;
@@ -44,18 +51,24 @@ public final class CallGate {
   }
 
   /** Waits uninterruptibly for the calls in progress; false on timeout. */
-  public synchronized boolean awaitEmpty(Duration timeout) {
-    return running == 0
-        || Uninterruptibly.await(
-            Deadline.after(timeout),
-            (time, unit) -> {
-              unit.timedWait(this, time);
-              return running == 0;
-            });
+  public boolean awaitEmpty(Duration timeout) {
+    CountDownLatch awaited;
+    synchronized (this) {
+      if (running == 0) {
+        return true;
+      }
+      if (emptied == null) {
+        emptied = new CountDownLatch(1);
+      }
+      awaited = emptied;
+    }
+    return Uninterruptibly.await(Deadline.after(timeout), awaited::await);
   }
 
   private synchronized void leave() {
-    running--;
-    notifyAll();
+    if (--running == 0 && emptied != null) {
+      emptied.countDown();
+      emptied = null;
+    }
   }
 }
