@@ -6,6 +6,7 @@ import io.registrar.internal.Daemons;
 import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -63,7 +64,7 @@ final class ConnectionProbe {
 
   private static String probe(InetSocketAddress server) {
     String name = server.getHostString() + ":" + server.getPort();
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) { // as ZooKeeper's client
       socket.connect(
           new InetSocketAddress(server.getHostString(), server.getPort()), CONNECT_MILLIS);
       return name + " accepts connections";

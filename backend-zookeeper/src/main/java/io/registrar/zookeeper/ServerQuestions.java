@@ -7,6 +7,7 @@ import io.registrar.spi.support.Uninterruptibly;
 import io.registrar.zookeeper.EnsembleVerdict.Node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
@@ -36,7 +37,7 @@ record ServerQuestions(ConnectionSettings connection, ZKClientConfig config) {
 
   ServerMode mode(InetSocketAddress server, Deadline deadline) {
     boolean reached = false;
-    try (Socket plain = new Socket()) {
+    try (Socket plain = new Socket(Proxy.NO_PROXY)) { // as ZooKeeper's client
       plain.connect(server, deadline.timeoutMillis());
       reached = true;
       try (Socket socket = secured(plain, server)) {

@@ -4,6 +4,7 @@ import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ record SingleServerClients(InetSocketAddress address) implements ZookeeperFactor
    * @throws IOException if nothing does
    */
   void requireListening(Deadline deadline) throws IOException {
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) { // as ZooKeeper's client
       socket.connect(address, deadline.timeoutMillis());
     }
   }
