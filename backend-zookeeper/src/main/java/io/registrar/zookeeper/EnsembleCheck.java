@@ -16,10 +16,13 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -48,6 +51,9 @@ final class EnsembleCheck {
 
   private static final int LONGEST_PAUSE_SECONDS = 8;
 
+  /** A sidecar accepts connections for a dead server, and each session there fills the log. */
+  private static final Duration AFTER_FAILED_SESSION = Duration.ofMinutes(5);
+
   private final ServerChoice choice;
   private final ServerQuestions questions;
   private final ZooKeeper handle;
@@ -62,6 +68,7 @@ final class EnsembleCheck {
   private final CountDownLatch decided = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
   private final CallGate sessions = new CallGate("the check of the servers");
+  private final Map<SingleServerClients, Deadline> nextSession = new ConcurrentHashMap<>();
   private final AtomicInteger unasked;
   private volatile ServerMode mode = ServerMode.DOWN;
   private volatile String config = "";
@@ -133,6 +140,7 @@ final class EnsembleCheck {
     boolean settled = skipped || askOwn();
     if (skipped) {
       decided.countDown();
+      forgetMoved();
       return;
     }
     for (InetSocketAddress name : listed) {
@@ -189,7 +197,14 @@ final class EnsembleCheck {
     if (unasked.decrementAndGet() == 0) {
       decided.countDown();
     }
-    repeatUnless(settled, () -> askOnce(name));
+    forgetMoved();
+    repeatUnless(
+        settled,
+        () -> {
+          boolean agreed = askOnce(name);
+          forgetMoved();
+          return agreed;
+        });
   }
 
   /** Asks the servers of one name at the same time; true if all have shown the node. */
@@ -210,13 +225,46 @@ final class EnsembleCheck {
     }
     try (CallGate.Call call = sessions.enter()) {
       // A session is a write, which would lead a former member further from its ensemble's history.
-      Node found = created && !mode.excludes(its) ? questions.find(server, node) : Node.UNKNOWN;
+      Node found = created && !mode.excludes(its) ? find(server, its) : Node.UNKNOWN;
       if (found != Node.ABSENT || stillHasNode()) {
         note(server, new Answer(ServerChoice.nameOf(server.address()), its, found));
       }
     } catch (ClosedException e) {
       LOG.debug("the connection to {} has ended during its check", own, e);
     }
+  }
+
+  private Node find(SingleServerClients server, ServerMode its) {
+    Deadline next = nextSession.get(server);
+    if (its == ServerMode.UNKNOWN && next != null && !next.hasPassed()) {
+      return Node.UNKNOWN;
+    }
+    Node found = questions.find(server, node);
+    nextSession.put(
+        server, Deadline.after(found == Node.UNKNOWN ? AFTER_FAILED_SESSION : Duration.ZERO));
+    return found;
+  }
+
+  /** Nobody asks at an address that no name has, so what was found there would stay for ever. */
+  private void forgetMoved() {
+    for (InetSocketAddress server : doubted()) {
+      if (!SingleServerClients.isListed(server, questions.connection().address())) {
+        forget(new SingleServerClients(server));
+      }
+    }
+  }
+
+  private synchronized Set<InetSocketAddress> doubted() {
+    Set<InetSocketAddress> all = new HashSet<>(choice.avoided());
+    answers.keySet().stream().filter(it -> !agrees(it)).forEach(it -> all.add(it.address()));
+    return all;
+  }
+
+  private synchronized void forget(SingleServerClients server) {
+    answers.remove(server);
+    nextSession.remove(server);
+    choice.readmit(server.address());
+    judge();
   }
 
   private synchronized void note(SingleServerClients server, Answer answer) {

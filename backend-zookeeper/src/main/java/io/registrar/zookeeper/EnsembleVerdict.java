@@ -61,7 +61,9 @@ record EnsembleVerdict(Action action, String reason) {
   static String standalone(String server, String sign, String option) {
     return ("the ZooKeeper server %s runs standalone and %s, so it is not used: a second master"
             + " could lead beside it; give it the server.N lines of its ensemble in zoo.cfg, or"
-            + " list it alone in %s, by one address, if it is the only server")
+            + " list it alone in %s, by one address, if it is the only server; unless it joins an"
+            + " ensemble, this process needs a restart to use it again, even if the other servers"
+            + " have stopped")
         .formatted(server, sign, option);
   }
 }

@@ -78,7 +78,8 @@ final class LatchElection implements Election, ElectionCheck {
                 + ensemble
                 + " could not be reached within "
                 + deadline
-                + ", or the wait was interrupted");
+                + ", or the wait was interrupted"
+                + ensemble.findings());
       }
       return Optional.empty();
     }

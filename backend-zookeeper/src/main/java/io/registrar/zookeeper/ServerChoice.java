@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the server for a client's sessions as ZooKeeper does, but has each connection checked,
- * and passes over a server that was found standalone until it is in an ensemble. Thread-safe.
+ * and passes over a server that was found standalone until it is in an ensemble, or no listed name
+ * has its address. Thread-safe.
  */
 final class ServerChoice implements ZookeeperFactory {
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -73,6 +74,11 @@ final class ServerChoice implements ZookeeperFactory {
 
   void readmit(InetSocketAddress server) {
     avoided.remove(server);
+  }
+
+  /** The addresses that are passed over. */
+  Set<InetSocketAddress> avoided() {
+    return Set.copyOf(avoided.keySet());
   }
 
   /** Whether the last search found no server that may be used. */

@@ -53,6 +53,23 @@ record SingleServerClients(InetSocketAddress address) implements ZookeeperFactor
   }
 
   /**
+   * Whether a listed name still has this address, in either family. A failed lookup of the name
+   * that it was found by is no evidence that it has moved.
+   */
+  static boolean isListed(InetSocketAddress server, ZooKeeperUrl listing) {
+    return namedIn(listing).stream()
+        .anyMatch(named -> named.getPort() == server.getPort() && has(named, server));
+  }
+
+  private static boolean has(InetSocketAddress named, InetSocketAddress server) {
+    try {
+      return List.of(InetAddress.getAllByName(named.getHostString())).contains(server.getAddress());
+    } catch (UnknownHostException e) {
+      return named.getHostString().equals(server.getHostString());
+    }
+  }
+
+  /**
    * Checks that something listens at the address. A ZooKeeper client would silently keep retrying.
    *
    * @throws IOException if nothing does

@@ -45,6 +45,7 @@ class EnsembleVerdictTest {
     assertThat(verdict.action()).isEqualTo(expected);
     assertThat(verdict.reason()).doesNotContain("c:1");
     assertThat(verdict.reason().contains("a:1")).isEqualTo(expected != Action.STAY);
+    assertThat(verdict.reason().contains("needs a restart")).isEqualTo(expected == Action.LEAVE);
   }
 
   @Test
