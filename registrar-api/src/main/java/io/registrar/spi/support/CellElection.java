@@ -1,6 +1,5 @@
 package io.registrar.spi.support;
 
-import io.registrar.internal.Mutex;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
@@ -10,6 +9,8 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ public final class CellElection implements Election, AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(200);
   private static final Duration LAST_CALLS = Duration.ofMillis(900);
 
-  private final Mutex closing = new Mutex();
+  private final Lock closing = new ReentrantLock();
   private final CellDriver seat;
   private final CellCalls asking;
 
@@ -128,7 +129,8 @@ public final class CellElection implements Election, AutoCloseable {
    */
   @Override
   public void close() {
-    try (Mutex held = closing.hold()) {
+    closing.lock();
+    try {
       if (holding.isClosed()) {
         return;
       }
@@ -141,6 +143,8 @@ public final class CellElection implements Election, AutoCloseable {
       if (!holding.close(Deadline.after(LAST_CALLS)) || !ended) {
         LOG.warn("The election at {} was closed while a call of its cell hangs.", seat.place());
       }
+    } finally {
+      closing.unlock();
     }
   }
 }
