@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * One run of an operation: the records as it has left them, and its notes for the history.
  *
  * <p>An operation may share its edit among threads. So all mutable state is guarded by one lock,
- * and nothing changes after {@link #end}, when the writer reads the collections without the lock.
+ * and nothing changes after {@link #end}, when the writer reads the results without the lock.
  */
 public final class Draft {
   private static final Logger LOG = LoggerFactory.getLogger(Draft.class);
@@ -53,7 +53,7 @@ public final class Draft {
   private @Nullable Map<RecordKey, RecordKey> spareCopies;
 
   private boolean forceAudit;
-  private boolean ended;
+  private volatile boolean ended;
   private int level;
   private @Nullable MoveCommit moveCommit;
 
@@ -103,9 +103,7 @@ public final class Draft {
   }
 
   public Tokens tokens() {
-    try (Mutex held = lock.hold()) {
-      return tokens;
-    }
+    return tokens;
   }
 
   /** Forces a commit even if the operation changes no record. */
@@ -281,10 +279,10 @@ public final class Draft {
 
   /** Waits for a change that is under way, and makes all later ones throw. Idempotent. */
   public void end() {
+    if (ended) { // saves the lock, as each operation ends its edit more than once
+      return;
+    }
     try (Mutex held = lock.hold()) {
-      if (ended) {
-        return;
-      }
       ended = true;
       if (spareCopies != null && !spareCopies.isEmpty()) {
         LOG.warn(
@@ -323,22 +321,16 @@ public final class Draft {
   }
 
   public @Nullable MoveCommit moveCommit() {
-    try (Mutex held = lock.hold()) {
-      return moveCommit;
-    }
+    return moveCommit;
   }
 
   /** The level to raise the registry to; 0 if it is to stay where it is. */
   public int level() {
-    try (Mutex held = lock.hold()) {
-      return level;
-    }
+    return level;
   }
 
   public boolean isChanged() {
-    try (Mutex held = lock.hold()) {
-      return !changed.isEmpty() || forceAudit || level > 0;
-    }
+    return !changed.isEmpty() || forceAudit || level > 0;
   }
 
   public Set<RecordKey> changed() {

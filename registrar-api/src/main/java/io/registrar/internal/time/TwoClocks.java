@@ -146,23 +146,19 @@ public final class TwoClocks implements Ages {
    * time by that clock. Without a second clock, the term's start plus the monotonic time since then
    * serves as the second clock.
    */
+  @GuardedBy("lock")
   private Instant noteLag() {
-    lock.lock();
-    try {
-      Optional<Instant> other = other();
-      Instant second = other.orElseGet(() -> extrapolate(begin));
-      Instant now = local.instant();
-      Instant later = second.isAfter(now) ? second : now;
-      if (other.isPresent()) {
-        lags.forgetAfter(later);
-      }
-      if (slowestStamp != null) {
-        lags.found(extrapolate(slowestStamp), later);
-      }
-      return later;
-    } finally {
-      lock.unlock();
+    Optional<Instant> other = other();
+    Instant second = other.orElseGet(() -> extrapolate(begin));
+    Instant now = local.instant();
+    Instant later = second.isAfter(now) ? second : now;
+    if (other.isPresent()) {
+      lags.forgetAfter(later);
     }
+    if (slowestStamp != null) {
+      lags.found(extrapolate(slowestStamp), later);
+    }
+    return later;
   }
 
   /**
@@ -170,7 +166,12 @@ public final class TwoClocks implements Ages {
    * block.
    */
   public void saveLags() {
-    noteLag();
+    lock.lock();
+    try {
+      noteLag();
+    } finally {
+      lock.unlock();
+    }
     lags.save();
   }
 
