@@ -4,6 +4,7 @@ import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
 import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.record.Registry;
@@ -32,6 +33,8 @@ public final class WitnessUpdater {
   private final WitnessDirectory own;
 
   private final ScheduledExecutorService writer = Daemons.scheduler("registrar-witness");
+
+  private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
 
   private volatile Registry latest;
   private volatile @Nullable RegistrySuccessor successor;
@@ -119,9 +122,10 @@ public final class WitnessUpdater {
     if (witness != null) {
       try {
         write(witness);
+        warning.ended("the witness can be written again");
       } catch (IOException e) {
         // The witness is allowed to lag; the next period retries.
-        LOG.warn("the witness {} cannot be written", witness.file(), e);
+        warning.warn("the witness " + witness.file() + " cannot be written", Causes.message(e));
       }
     }
   }

@@ -14,7 +14,6 @@ import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.internal.storage.CurrentStorage;
-import io.registrar.leader.internal.storage.OpenStorage;
 import io.registrar.leader.internal.term.LateRuns;
 import io.registrar.spi.DurationText;
 import io.registrar.watch.Watch;
@@ -59,9 +58,7 @@ public final class HealthMonitor implements AutoCloseable {
     this.standing = standing;
     this.storage = storage;
     this.otherApplication = new OtherApplication(options.master(), storage.copy);
-    this.files =
-        new FileChecks(
-            storage.workDirectory, () -> storage.open().map(OpenStorage::storage), calls);
+    this.files = new FileChecks(storage.workDirectory, storage::open, calls);
     this.lateRuns = lateRuns;
     this.watcher = calls.watcher;
     this.storeTimeout = options.storeTimeout();

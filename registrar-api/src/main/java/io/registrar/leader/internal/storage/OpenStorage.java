@@ -5,12 +5,14 @@ import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.Witness;
 import io.registrar.internal.ReplaceableServer;
+import io.registrar.internal.header.StoredRegistry;
 import io.registrar.internal.witness.LastSeen;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.WitnessDirectory;
 import io.registrar.internal.witness.WitnessFile;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.Capability;
+import io.registrar.spi.ClosedException;
 import io.registrar.spi.Election;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
@@ -114,8 +116,34 @@ public record OpenStorage(Storage storage, RegistrarOptions options, Optional<El
     return election.isPresent() && members().isEmpty();
   }
 
+  /** Whether no other master could lead it, or keeps its records. May block briefly. */
+  public boolean hasOneMaster() {
+    return election.isEmpty() || members().filter(all -> all.members().size() == 1).isPresent();
+  }
+
   public Optional<MembershipAdmin> members() {
     return storage instanceof MembershipAdmin members ? Optional.of(members) : Optional.empty();
+  }
+
+  /**
+   * Whether it can fail between two calls with no lease to lose, as the only replica of a log can.
+   */
+  public boolean canFailUnnoticed() {
+    return election.isEmpty() && members().isPresent();
+  }
+
+  /**
+   * Whether it has failed for good. Blocks. Unlike a confirmation, this holds up no write, and ends
+   * no term if the disk is only slow.
+   */
+  public boolean mustBeReopened() {
+    try {
+      StoredRegistry.head(storage, options.storeTimeout());
+      return false;
+    } catch (StorageException e) {
+      LOG.debug("the storage of an idle leader cannot be read", e);
+      return e instanceof ClosedException;
+    }
   }
 
   /** A replica stays up briefly: its peers may need it to learn of the commit that says "moved". */

@@ -25,20 +25,25 @@ class NextStepTest {
       TRY_AGAIN   *       WORK_DIRECTORY true  1 false PAUSE
       TRY_AGAIN   *       WORK_DIRECTORY false 1 true  PAUSE
       TRY_AGAIN   *       STORAGE        *     1 true  PAUSE
+      TRY_AGAIN   *       ONLY_COPY      *     1 false PAUSE
       OPEN_AGAIN  EXIT    NONE           *     1 false END
       OPEN_AGAIN  STANDBY NONE           *     1 false REOPEN
       OPEN_AGAIN  *       WORK_DIRECTORY true  1 false REOPEN
       OPEN_AGAIN  *       WORK_DIRECTORY false 1 true  REOPEN
       OPEN_AGAIN  *       STORAGE        *     1 true  REOPEN
+      OPEN_AGAIN  *       ONLY_COPY      *     1 true  REOPEN
       NONE        *       NONE           *     1 false END
       NONE        *       WORK_DIRECTORY *     1 true  END
       NONE        *       STORAGE        *     1 true  END
+      NONE        *       ONLY_COPY      *     1 true  END
       NEW_PROCESS *       NONE           *     1 false END
       NEW_PROCESS *       WORK_DIRECTORY *     1 true  END
       NEW_PROCESS *       STORAGE        *     1 true  END
+      NEW_PROCESS *       ONLY_COPY      *     1 true  END
       REPAIR      *       NONE           *     1 false END
       REPAIR      *       WORK_DIRECTORY *     1 true  END
       REPAIR      *       STORAGE        *     1 true  END
+      REPAIR      *       ONLY_COPY      *     1 true  END
       """;
 
   @Test

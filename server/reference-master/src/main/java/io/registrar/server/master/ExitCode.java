@@ -26,7 +26,7 @@ public enum ExitCode {
       5,
       "the outcome of a commit is unknown; restart to find out",
       "start this master again to find out"),
-  /** The storage needs attention before a restart. */
+  /** The last log line says whether the storage needs a repair before a restart. */
   STORAGE_FAILED(
       6,
       "the storage failed while the master was leading",

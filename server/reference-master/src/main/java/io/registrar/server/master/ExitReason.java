@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param code the exit code
  * @param explanation what happened, in a sentence
+ * @param advice what to do about it
  */
-record ExitReason(ExitCode code, String explanation) {
+record ExitReason(ExitCode code, String explanation, String advice) {
   private static final String WHAT_TO_DO = ". What to do: ";
+
+  ExitReason(ExitCode code, String explanation) {
+    this(code, explanation, code.advice());
+  }
 
   /**
    * Explains why the elector ended, in terms of this program's flags.
@@ -25,7 +30,11 @@ record ExitReason(ExitCode code, String explanation) {
     Throwable cause = end.cause().orElse(null);
     // A storage throws this for invalid settings, so a restart would not help.
     boolean usage = end.reason() == Reason.CANNOT_OPEN && cause instanceof IllegalArgumentException;
-    return new ExitReason(usage ? ExitCode.USAGE : ExitCode.of(end), explain(end, cause, storage));
+    ExitCode code = usage ? ExitCode.USAGE : ExitCode.of(end);
+    boolean undamaged = code == ExitCode.STORAGE_FAILED && end.next() != LeaderEnd.Next.REPAIR;
+    String advice =
+        undamaged ? "start this master again; check its disk if that fails too" : code.advice();
+    return new ExitReason(code, explain(end, cause, storage), advice);
   }
 
   private static String explain(LeaderEnd end, @Nullable Throwable cause, String storage) {
@@ -53,6 +62,6 @@ record ExitReason(ExitCode code, String explanation) {
 
   /** What happened, and what to do about it. */
   String lastLine() {
-    return code == ExitCode.MOVED ? explanation : explanation + WHAT_TO_DO + code.advice();
+    return code == ExitCode.MOVED ? explanation : explanation + WHAT_TO_DO + advice;
   }
 }

@@ -10,6 +10,8 @@ import io.registrar.server.master.flag.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -48,7 +50,8 @@ final class OwnedDirectory implements AutoCloseable {
   static OwnedDirectory take(WorkDirectory directory) throws CannotStartException {
     Path path = directory.path();
     try {
-      if (Files.exists(path) && !Files.isDirectory(path)) {
+      if (Files.exists(path)
+          && !Files.readAttributes(path, BasicFileAttributes.class).isDirectory()) {
         throw new CannotStartException(
             "--work_dir="
                 + path
@@ -63,7 +66,11 @@ final class OwnedDirectory implements AutoCloseable {
       return new OwnedDirectory(directory, lock(path));
     } catch (IOException e) {
       throw new CannotStartException(
-          "--work_dir=" + path + " cannot be created or written (" + reason(e) + "); give another",
+          "--work_dir="
+              + path
+              + " cannot be created or written ("
+              + reason(e)
+              + "); correct that, or give another",
           e);
     }
   }
@@ -89,20 +96,22 @@ final class OwnedDirectory implements AutoCloseable {
   }
 
   private static void refuseForeign(Path path) throws IOException, CannotStartException {
-    if (Files.exists(path.resolve(LOCK_FILE)) || Files.exists(path.resolve(Witness.FILE_NAME))) {
+    if (Files.exists(path.resolve(LOCK_FILE))) {
       return;
     }
     try (Stream<Path> files = Files.list(path)) {
-      Optional<Path> foreign =
-          files
-              .filter(file -> !IGNORED_ENTRIES.contains(String.valueOf(file.getFileName())))
-              .findFirst();
+      List<String> names = files.map(file -> String.valueOf(file.getFileName())).toList();
+      if (names.contains(LOCK_FILE) || names.contains(Witness.FILE_NAME)) {
+        return; // by the listing, because a failed test of existence looks like an absence
+      }
+      Optional<String> foreign =
+          names.stream().filter(name -> !IGNORED_ENTRIES.contains(name)).findFirst();
       if (foreign.isPresent()) {
         throw new CannotStartException(
             "--work_dir="
                 + path
                 + " holds files that do not belong to a master, such as "
-                + foreign.get().getFileName()
+                + foreign.get()
                 + "; give a new or empty directory, or repeat an interrupted restore or move",
             null);
       }
