@@ -1,5 +1,6 @@
 package io.registrar.disk;
 
+import io.registrar.disk.internal.Presence;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -34,8 +35,11 @@ public final class DurableNames {
 
   /** Creates a directory and its parents if missing, and syncs the new directory entries. */
   public static void make(Path directory) throws IOException {
+    if (Presence.isDirectory(directory)) {
+      return;
+    }
     Path parent = directory.toAbsolutePath().getParent();
-    if (parent == null || Files.exists(directory)) {
+    if (parent == null || Presence.exists(directory)) {
       Files.createDirectories(directory); // refuses a file
       return;
     }

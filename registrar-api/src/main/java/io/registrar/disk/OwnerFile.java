@@ -1,12 +1,13 @@
 package io.registrar.disk;
 
+import io.registrar.disk.internal.FileErrors;
+import io.registrar.disk.internal.Presence;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -71,7 +72,10 @@ public final class OwnerFile implements AutoCloseable {
             channel.truncate(0);
             channel.write(ByteBuffer.wrap(owner.getBytes(StandardCharsets.UTF_8)), 0);
             return channel;
-          } catch (IOException | RuntimeException e) {
+          } catch (IOException e) {
+            channel.close();
+            throw FileErrors.named(file, e);
+          } catch (RuntimeException e) {
             channel.close();
             throw e;
           }
@@ -85,7 +89,8 @@ public final class OwnerFile implements AutoCloseable {
    * @throws HeldException if this or another process has it
    */
   public static OwnerFile look(Path file) throws IOException {
-    return claim(file, () -> Files.exists(file) ? lock(file, true, StandardOpenOption.READ) : null);
+    return claim(
+        file, () -> Presence.exists(file) ? lock(file, true, StandardOpenOption.READ) : null);
   }
 
   private interface Locking {

@@ -3,10 +3,11 @@ package io.registrar.log.registry;
 import static io.registrar.spi.internal.OptionNames.spell;
 import static java.util.stream.Collectors.joining;
 
+import io.registrar.disk.internal.Presence;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.StorageSettings;
-import java.nio.file.Files;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -23,10 +24,12 @@ final class QuorumFlag {
    *
    * @throws IllegalArgumentException in that case
    */
-  static void requirePeers(StorageSettings settings, LogOptions options) {
+  static void requirePeers(StorageSettings settings, LogOptions options) throws IOException {
     Optional<Integer> several = settings.find(LogFlags.QUORUM).filter(given -> given > 1);
-    boolean begins = !Files.exists(options.memory()) && !Files.exists(options.directory());
-    if (several.isPresent() && begins && options.members().size() < 2) {
+    if (several.isPresent()
+        && options.members().size() < 2
+        && !Presence.exists(options.memory())
+        && !Presence.exists(options.directory())) {
       throw new IllegalArgumentException(
           spell(
               settings.spelling(),

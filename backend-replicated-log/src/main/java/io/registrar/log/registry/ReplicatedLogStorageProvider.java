@@ -2,6 +2,7 @@ package io.registrar.log.registry;
 
 import static io.registrar.spi.internal.OptionNames.spell;
 
+import io.registrar.disk.internal.Presence;
 import io.registrar.internal.Causes;
 import io.registrar.log.internal.LogFactory;
 import io.registrar.log.internal.port.IncompatibleStoreException;
@@ -23,7 +24,6 @@ import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
@@ -66,7 +66,11 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   @Override
   public boolean mayHoldRegistry(StorageSettings settings) {
     LogOptions options = LogFlags.read(settings);
-    return options.members().size() > 1 || Files.exists(options.directory());
+    try {
+      return options.members().size() > 1 || Presence.exists(options.directory());
+    } catch (IOException e) {
+      return true; // opening it reports the error, and is retried
+    }
   }
 
   /** A new log of several members begins empty once all run, and any of them could lead it. */
@@ -91,7 +95,11 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
     LogOptions options = LogFlags.read(settings);
-    QuorumFlag.requirePeers(settings, options);
+    try {
+      QuorumFlag.requirePeers(settings, options);
+    } catch (IOException e) {
+      throw notOpened(options, e);
+    }
     LogStorage storage = open(options, settings.registry(), settings.spelling(), timeout);
     QuorumFlag.warning(settings, voters(options, storage)).ifPresent(LOG::warn);
     return storage;
@@ -156,9 +164,13 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     } catch (IncompatibleStoreException e) {
       throw new IncompatibleException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
-      throw new UnavailableException(
-          "the log in " + options.directory() + " cannot be opened: " + Causes.message(e), e);
+      throw notOpened(options, e);
     }
+  }
+
+  private static UnavailableException notOpened(LogOptions options, IOException e) {
+    return new UnavailableException(
+        "the log in " + options.directory() + " cannot be opened: " + Causes.message(e), e);
   }
 
   private static LogStorage storage(

@@ -163,15 +163,18 @@ public final class DirectoryHandle {
 
   /** The names of all entries, in no order. */
   public List<String> names() throws IOException {
-    try (DirectoryStream<Path> entries =
+    DirectoryStream<Path> entries =
         descriptor == null
             ? Files.newDirectoryStream(path)
-            : on(".", (held, self) -> held.newDirectoryStream(self))) {
+            : on(".", (held, self) -> held.newDirectoryStream(self));
+    try {
       List<String> names = new ArrayList<>();
       entries.forEach(entry -> names.add(String.valueOf(entry.getFileName())));
       return names;
     } catch (DirectoryIteratorException e) {
       throw e.getCause();
+    } finally {
+      close(entries);
     }
   }
 
@@ -188,7 +191,16 @@ public final class DirectoryHandle {
 
   void close() throws IOException {
     if (descriptor != null) {
-      descriptor.close();
+      close(descriptor);
+    }
+  }
+
+  /** If this fails, some JDKs throw a checked exception of their own, which is no IOException. */
+  private void close(DirectoryStream<Path> stream) throws IOException {
+    try {
+      stream.close();
+    } catch (Exception e) {
+      throw new IOException(path + ": " + e.getMessage(), e);
     }
   }
 

@@ -48,7 +48,7 @@ public final class OwnerOnly {
   /** As {@link DurableNames#make}; missing parents get the default mode. */
   public static void makeDirectory(Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
-    if (parent == null || Files.exists(directory)) {
+    if (parent == null || Presence.exists(directory)) {
       DurableNames.make(directory);
       return;
     }
@@ -95,7 +95,7 @@ public final class OwnerOnly {
           with -> Files.createTempDirectory(parent(directory), TRIAL, with),
           with -> Files.createDirectory(directory, with));
     } catch (FileAlreadyExistsException e) {
-      if (!Files.isDirectory(directory)) {
+      if (!Presence.isDirectory(directory)) {
         throw e;
       }
     }

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.disk.internal.DirectoryHandle;
+import io.registrar.disk.internal.FileErrors;
 import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.internal.port.AddressBook;
@@ -80,6 +81,8 @@ final class EnsembleFile implements EnsembleMemory {
       text = Files.readString(file);
     } catch (NoSuchFileException e) {
       text = "";
+    } catch (IOException e) {
+      throw FileErrors.named(file, e);
     }
     return new EnsembleFile(file, beginning, text);
   }
@@ -199,8 +202,13 @@ final class EnsembleFile implements EnsembleMemory {
       opened.reopenIfMadeAnew();
       files = opened.files();
     }
-    files.replace(name(), name() + ".new", ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
-    files.sync();
+    try {
+      files.replace(
+          name(), name() + ".new", ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+      files.sync();
+    } catch (IOException e) {
+      throw FileErrors.named(file, e);
+    }
   }
 
   /** From now until {@link #close}, writes reach only the directory that is at the path now. */

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.Presence;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.log.internal.consensus.ForcedRecovery;
 import io.registrar.log.internal.consensus.model.DurableRecord;
@@ -49,7 +50,7 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
    */
   public static SurvivingLog read(Path directory) throws IOException {
     // The log itself is replaced, not a link to it.
-    Path home = Files.exists(directory) ? directory.toRealPath() : directory.toAbsolutePath();
+    Path home = Presence.exists(directory) ? directory.toRealPath() : directory.toAbsolutePath();
     List<DurableRecord> records = new ArrayList<>();
     List<DamagedRegion> damaged = new ArrayList<>();
     try (LogInspector inspector = LogInspector.open(home)) {
@@ -111,9 +112,9 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
     return old;
   }
 
-  static Path unusedSibling(Path home, String what) {
+  static Path unusedSibling(Path home, String what) throws IOException {
     int number = 1;
-    while (Files.exists(sibling(home, what, number))) {
+    while (Presence.exists(sibling(home, what, number))) {
       number++;
     }
     return sibling(home, what, number);

@@ -56,7 +56,18 @@ final class IntactRecords implements Iterable<DurableRecord> {
       try {
         return read();
       } catch (IOException e) {
+        closeAfter(e);
         throw new UncheckedIOException(e);
+      }
+    }
+
+    private void closeAfter(IOException failure) {
+      try {
+        if (reader != null) {
+          reader.close();
+        }
+      } catch (IOException e) {
+        failure.addSuppressed(e);
       }
     }
 

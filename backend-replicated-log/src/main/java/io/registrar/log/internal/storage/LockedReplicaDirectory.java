@@ -1,9 +1,11 @@
 package io.registrar.log.internal.storage;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.DirectoryHandle;
 import io.registrar.disk.internal.LockWatch;
 import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.disk.internal.OwnerOnly;
+import io.registrar.disk.internal.Presence;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,27 +61,23 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
   }
 
   private static void makeCurrent(Path home) throws IOException {
-    Files.createDirectories(home.resolve(CURRENT));
+    if (!Presence.isDirectory(currentPath(home))) {
+      Files.createDirectories(currentPath(home));
+    }
     DurableNames.sync(home);
   }
 
   private static void refuseForeign(Path home) throws IOException {
-    if (Files.exists(home.resolve(CURRENT)) || lastSetAside(home).isPresent()) {
+    if (Presence.exists(home.resolve(CURRENT)) || lastSetAside(home).isPresent()) {
       return;
     }
-    try (Stream<Path> entries = Files.list(home)) {
-      Optional<String> foreign =
-          entries
-              .map(entry -> entry.getFileName().toString())
-              .filter(name -> !HARMLESS.contains(name))
-              .findFirst();
-      if (foreign.isPresent()) {
-        throw new IncompatibleStoreException(
-            home
-                + " holds no log of this program, but other files, such as "
-                + foreign.get()
-                + ": specify an empty directory");
-      }
+    Optional<String> foreign = names(home).filter(name -> !HARMLESS.contains(name)).findFirst();
+    if (foreign.isPresent()) {
+      throw new IncompatibleStoreException(
+          home
+              + " holds no log of this program, but other files, such as "
+              + foreign.get()
+              + ": specify an empty directory");
     }
   }
 
@@ -93,13 +91,15 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
   }
 
   private static Optional<Integer> lastSetAside(Path home) throws IOException {
-    try (Stream<Path> entries = Files.list(home)) {
-      return entries
-          .map(entry -> ASIDE.matcher(entry.getFileName().toString()))
-          .filter(java.util.regex.Matcher::matches)
-          .map(match -> Integer.valueOf(match.group(1)))
-          .max(Comparator.naturalOrder());
-    }
+    return names(home)
+        .map(ASIDE::matcher)
+        .filter(java.util.regex.Matcher::matches)
+        .map(match -> Integer.valueOf(match.group(1)))
+        .max(Comparator.naturalOrder());
+  }
+
+  private static Stream<String> names(Path home) throws IOException {
+    return DirectoryHandle.byPath(home).names().stream();
   }
 
   @Override

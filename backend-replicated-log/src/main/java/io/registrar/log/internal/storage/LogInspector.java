@@ -1,9 +1,9 @@
 package io.registrar.log.internal.storage;
 
+import io.registrar.disk.internal.Presence;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import io.registrar.log.internal.port.StoreInUseException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
@@ -27,7 +27,7 @@ public final class LogInspector implements AutoCloseable {
    * @throws IncompatibleStoreException if there is no log there
    */
   public static LogInspector open(Path home) throws IOException {
-    if (!Files.isDirectory(LockedReplicaDirectory.currentPath(home))) {
+    if (!Presence.isDirectory(LockedReplicaDirectory.currentPath(home))) {
       throw new IncompatibleStoreException(home + " holds no log of this program");
     }
     Directory current = LockedReplicaDirectory.currentIn(home);
