@@ -1,5 +1,6 @@
 package io.registrar.log;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Input;
@@ -74,8 +75,7 @@ public final class LogReader {
     Deadline deadline = Deadline.after(timeout);
     await(through - 1, deadline);
     if (monitor.last() < through) {
-      throw new LogUnavailableException(
-          "this member knows the log through " + monitor.last() + ", not " + through, null);
+      throw unavailable("this member knows the log through " + monitor.last() + ", not " + through);
     }
     long at = from == 0 ? begin() : from;
     List<LogEntry> found = new ArrayList<>();
@@ -111,10 +111,16 @@ public final class LogReader {
       }
     } while (found.isEmpty() && (at > before || !over && !deadline.hasPassed()));
     if (found.isEmpty() && over) {
-      throw new LogUnavailableException(
-          "this member has stopped, and has no entries after " + at, null);
+      throw unavailable("this member has stopped, and has no entries after " + at);
     }
     return found;
+  }
+
+  /** Adds the cause, if this member has failed. */
+  private LogUnavailableException unavailable(String what) {
+    Throwable failure = loop.status().failure();
+    return new LogUnavailableException(
+        failure == null ? what : what + ": " + Causes.message(failure), failure);
   }
 
   private void await(long beyond, Deadline deadline) throws LogUnavailableException {
@@ -148,7 +154,8 @@ public final class LogReader {
       if (from < begin()) {
         throw new EntriesGoneException(from, begin());
       }
-      throw new LogUnavailableException("the log cannot be read at " + from, e);
+      throw new LogUnavailableException(
+          "the log cannot be read at " + from + ": " + Causes.message(e), e);
     }
     long at = from;
     for (Entry entry : entries) {

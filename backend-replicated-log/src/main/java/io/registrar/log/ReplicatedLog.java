@@ -72,6 +72,9 @@ public final class ReplicatedLog implements AutoCloseable {
     if (end instanceof ReplicaEvent.Acquired acquired) {
       return new LogWriter(node.loop(), monitor, acquired.epoch());
     }
+    if (status().hasEnded()) {
+      throw ended(status());
+    }
     throw new LogUnavailableException(
         "no writer could be started within " + deadline + ": " + end, null);
   }

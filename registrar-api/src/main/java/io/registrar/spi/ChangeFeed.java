@@ -13,7 +13,7 @@ public interface ChangeFeed extends AutoCloseable {
    * @param timeout how long to wait for one, more than zero
    * @throws UnavailableException if the storage cannot be reached; a later call resumes where this
    *     one left off
-   * @throws ClosedException if the feed or its storage was closed
+   * @throws ClosedException if the feed or its storage was closed, or the storage must be reopened
    */
   ChangeEvent next(Duration timeout) throws StorageException;
 

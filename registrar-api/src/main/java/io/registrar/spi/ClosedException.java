@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * [For backend authors] The feed, snapshot, session or storage had been closed before the call,
- * which had no effect (rule 6.1).
+ * which had no effect (rule 6.1). A storage may also throw it, with the cause, once its engine has
+ * failed and only reopening helps. The caller must still close that storage.
  */
 public final class ClosedException extends StorageException {
   private static final long serialVersionUID = 1L;

@@ -14,7 +14,7 @@ public interface Election {
    * @param timeout how long to wait, more than zero
    * @return the leadership, or empty if the time ran out while another led or none was elected
    * @throws UnavailableException if the election could not be reached; the candidate does not lead
-   * @throws ClosedException if the storage was closed
+   * @throws ClosedException if the storage was closed, or has failed and must be reopened
    */
   Optional<Leadership> campaign(Candidate candidate, Duration timeout) throws StorageException;
 

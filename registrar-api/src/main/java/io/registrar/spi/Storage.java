@@ -60,7 +60,7 @@ public interface Storage extends AutoCloseable {
    *     after it
    * @throws DamagedException if the stored bytes were found changed or lost (rule 7.1)
    * @throws IncompatibleException if another format or setting forbids it (rules 7.2, 7.4)
-   * @throws ClosedException if the storage was closed
+   * @throws ClosedException if the storage was closed, or has failed and must be reopened
    */
   StorageSession acquire(String owner, Floor floor, Duration timeout) throws StorageException;
 
@@ -73,7 +73,7 @@ public interface Storage extends AutoCloseable {
    * @throws UnavailableException if it could not be read in time
    * @throws DamagedException if the stored bytes were found changed or lost (rule 7.1)
    * @throws IncompatibleException if another format or setting forbids it (rules 7.2, 7.4)
-   * @throws ClosedException if the storage was closed
+   * @throws ClosedException if the storage was closed, or has failed and must be reopened
    */
   Snapshot read(Duration timeout) throws StorageException;
 

@@ -56,7 +56,8 @@ public interface StorageSession extends AutoCloseable {
    * @throws CommitUnknownException the batch may or may not have taken effect; the session is over
    * @throws DamagedException no effect; the storage refuses
    * @throws IncompatibleException no effect; the storage refuses
-   * @throws ClosedException no effect; the session or its storage was closed before, or is over
+   * @throws ClosedException no effect; the session or its storage was closed before, is over, or
+   *     has failed and must be reopened (rule 6.1)
    * @throws IllegalStateException no effect, the session remains usable: its snapshot is still
    *     open, which is a bug in the caller
    */
@@ -70,7 +71,8 @@ public interface StorageSession extends AutoCloseable {
    * @throws FencedException if a later {@code acquire} has returned; the session is over
    * @throws DamagedException the session is over
    * @throws IncompatibleException the session is over
-   * @throws ClosedException the session or its storage was closed before, or is over
+   * @throws ClosedException the session or its storage was closed before, is over, or has failed
+   *     and must be reopened (rule 6.1)
    */
   void confirm(Duration timeout) throws StorageException;
 

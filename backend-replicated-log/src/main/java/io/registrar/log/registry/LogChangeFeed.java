@@ -47,6 +47,7 @@ final class LogChangeFeed implements SharedArrays.SharingFeed {
       requireOpen();
       if (next.isEmpty()) {
         // A replica that has ended will never deliver another commit.
+        storage.requireNotFailedWithoutElection();
         ReplicaReadiness.requireActive(storage.log().status(), storage.spelling());
         return new ChangeEvent.Quiet();
       }

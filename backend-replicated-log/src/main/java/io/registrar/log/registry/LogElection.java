@@ -277,10 +277,7 @@ final class LogElection implements Election, Succession, ElectionCheck, AutoClos
   /** A candidate on a failed replica would wait forever; the storage must be reopened. */
   @Override
   public void requireUsable() throws ClosedException {
-    Throwable failure = log.status().failure();
-    if (failure != null) {
-      throw new ClosedException(ReplicaReadiness.describe(log.status(), spelling), failure);
-    }
+    ReplicaReadiness.requireNotFailed(log, spelling);
   }
 
   /** Releases the lease, and aborts calls that wait for the replica to become ready. */

@@ -76,6 +76,14 @@ final class ReplicaReadiness {
     }
   }
 
+  /** Throws if the replica has failed, so that the caller opens the storage again (rule 6.1). */
+  static void requireNotFailed(LogMember log, OptionSpelling spelling) throws ClosedException {
+    ReplicaStatus status = log.status();
+    if (status.failure() != null) {
+      throw new ClosedException(describe(status, spelling), status.failure());
+    }
+  }
+
   /** Refuses a write that this member's next start would not find. */
   static void requireOwnDirectory(LogMember log) throws UnavailableException {
     Optional<String> why = log.whyDisplaced();

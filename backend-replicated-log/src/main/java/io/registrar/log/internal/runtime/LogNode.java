@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.disk.internal.Presence;
 import io.registrar.internal.GarbledPaths;
 import io.registrar.log.internal.consensus.step.RandomSource;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
@@ -105,7 +106,7 @@ public final class LogNode implements Peers, AutoCloseable {
     Path directory = options.directory().toAbsolutePath().normalize();
     GarbledPaths.checkStore(directory);
     Path parent = options.memory().toAbsolutePath().getParent();
-    if (parent != null) {
+    if (parent != null && !Presence.isDirectory(parent)) {
       Files.createDirectories(parent);
     }
     EnsembleFile memory = EnsembleFile.at(options.memory().toAbsolutePath(), options.beginning());
@@ -168,8 +169,11 @@ public final class LogNode implements Peers, AutoCloseable {
     } finally {
       if (!started) {
         network.close();
-        store.close();
-        memory.close();
+        try {
+          store.close();
+        } finally {
+          memory.close();
+        }
       }
     }
   }
@@ -273,7 +277,8 @@ public final class LogNode implements Peers, AutoCloseable {
 
   Optional<Path> deletedFile() {
     loop.endIfLockIsTaken(); // an idle leader would otherwise go on serving old records
-    return loop.directory().check().or(store::deletedFile);
+    // Once this is closed, the next opening may delete obsolete segments.
+    return loop.directory().check().or(() -> store.deletedFile().filter(file -> !loop.wasClosed()));
   }
 
   List<String> warnings() {

@@ -37,11 +37,26 @@ final class Mailbox {
       new AtomicReferenceArray<>(ReplicaThreads.COUNT);
   private final AtomicInteger attending = new AtomicInteger(ReplicaThreads.COUNT);
   private volatile boolean closed;
+  private volatile boolean ended;
 
-  /** Queues a local task, which is never dropped. */
+  /** Queues a local task, which is dropped only after {@link #end}. */
   void put(Step step) {
-    items.add(new Item(step, 0));
+    add(new Item(step, 0));
+  }
+
+  private void add(Item item) {
+    items.add(item);
+    if (ended) { // checked afterwards: either this sees the end, or the end sees the item
+      items.clear();
+    }
     wake();
+  }
+
+  /** Closes it, and drops every current and later item, because nobody takes them any more. */
+  void end() {
+    ended = true;
+    items.clear();
+    close();
   }
 
   /** Ends every current and later wait. */
@@ -64,8 +79,7 @@ final class Mailbox {
       dropped.incrementAndGet();
       return;
     }
-    items.add(new Item(step, weight));
-    wake();
+    add(new Item(step, weight));
   }
 
   /** The number of peer frames dropped because the queue was full. */

@@ -170,13 +170,15 @@ final class ReplicaThreads {
   }
 
   private ReplicaEndedException failed(String what, Throwable cause) {
-    LOG.error("{}; this replica is stopped until it is reopened", what, cause);
+    // A disk that stays full fails every opening, and the message has the file and the cause.
+    Throwable trace = cause instanceof IOException && !LOG.isDebugEnabled() ? null : cause;
+    LOG.error(what + "; this replica is stopped until it is reopened", trace);
     published.publishFailure(driver.status(), cause);
     return new ReplicaEndedException(what + "; close the storage and open it again", cause);
   }
 
   private synchronized void end() {
-    mailbox.close();
+    mailbox.end();
     requests.end(why);
     if (!published.now().hasEnded()) {
       published.publishFailure(published.now(), why);
@@ -191,7 +193,7 @@ final class ReplicaThreads {
     try {
       driver.close();
     } catch (IOException e) {
-      LOG.warn("the log's store could not be closed: {}", Causes.message(e), e);
+      LOG.warn("the log's store could not be closed: {}", Causes.message(e));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaEvent;
@@ -13,9 +14,11 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -84,6 +87,33 @@ class FailedSyncTest {
           0);
       assertThat(attempts.await(15, TimeUnit.SECONDS)).isTrue();
     }
+  }
+
+  @Test
+  void aRefusedWriteHoldsNoMemory() throws Exception {
+    try (RecordStore store = open();
+        ReplicaLoop loop = start(store)) {
+      List<WeakReference<Bytes>> refused = new CopyOnWriteArrayList<>();
+      loop.queryBetweenSteps(
+          () -> {
+            refused.add(submit(loop)); // waits in the mailbox as the replica ends
+            throw new IllegalStateException("a bug");
+          },
+          0);
+      assertThat(loop.await(ReplicaStatus::hasEnded, CALL).hasEnded()).isTrue();
+      loop.close();
+      refused.add(submit(loop));
+      for (int i = 0; i < 10 && refused.stream().anyMatch(it -> it.get() != null); i++) {
+        System.gc();
+      }
+      assertThat(refused).hasSize(2).allMatch(it -> it.get() == null);
+    }
+  }
+
+  private static WeakReference<Bytes> submit(ReplicaLoop loop) {
+    Bytes payload = Bytes.of(new byte[1]);
+    loop.ask(request -> new Input.Propose(request, new Content.Append(1, 0, 1, payload)));
+    return new WeakReference<>(payload);
   }
 
   /** Checks that the replica stays stopped although the disk works again. */
