@@ -21,7 +21,8 @@ class NamedErrorsTest {
   void aFailedWriteOrSyncNamesItsFile() throws Exception {
     WatchedDisk disk = new WatchedDisk(root);
     Directory directory = new NioDirectory(disk.root());
-    try (SegmentFile file = directory.create("a")) {
+    try (SegmentFile file = directory.create("a.new")) {
+      directory.rename("a.new", "a");
       disk.inject(
           step -> {
             throw new IOException(CAUSE);
