@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalLong;
@@ -48,10 +47,10 @@ final class AcknowledgedMark implements AutoCloseable {
    */
   static OptionalLong read(Path directory) throws IOException, DamagedException {
     Path path = directory.resolve(FILE);
-    if (!Files.exists(path)) {
+    if (!StoreFiles.exists(path)) {
       return OptionalLong.empty();
     }
-    byte[] found = Files.readAllBytes(path);
+    byte[] found = StoreFiles.read(path);
     if (found.length == Long.BYTES) {
       long mark = ByteBuffer.wrap(found).getLong();
       long sequence = mark >>> SUM_BITS;
@@ -70,10 +69,11 @@ final class AcknowledgedMark implements AutoCloseable {
   static AcknowledgedMark create(Path directory, long sequence) throws IOException {
     Path path = directory.resolve(FILE);
     ByteBuffer mark = ByteBuffer.allocate(Long.BYTES).putLong(0, seal(sequence));
-    if (!Files.exists(path)) {
+    if (!StoreFiles.exists(path)) {
       // A crash must not leave an empty mark, which would read as damage.
-      SyncedFiles.replace(path, directory.resolve(UNFINISHED), mark.duplicate());
-      DurableNames.sync(directory);
+      Path unfinished = directory.resolve(UNFINISHED);
+      StoreFiles.change(unfinished, () -> SyncedFiles.replace(path, unfinished, mark.duplicate()));
+      StoreFiles.change(directory, () -> DurableNames.sync(directory));
     }
     try (FileChannel channel =
         FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -81,6 +81,8 @@ final class AcknowledgedMark implements AutoCloseable {
       channel.write(mark, 0);
       channel.force(true);
       return new AcknowledgedMark(channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES));
+    } catch (IOException e) {
+      throw StoreFiles.named(path, e);
     }
   }
 
@@ -103,8 +105,11 @@ final class AcknowledgedMark implements AutoCloseable {
     MappedByteBuffer open = file;
     if (open != null) {
       file = null;
-      open.force();
-      BufferUnmapper.unmap(open);
+      try {
+        open.force();
+      } finally {
+        BufferUnmapper.unmap(open);
+      }
     }
   }
 

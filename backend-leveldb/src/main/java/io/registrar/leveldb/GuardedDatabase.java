@@ -2,6 +2,7 @@ package io.registrar.leveldb;
 
 import io.registrar.internal.Causes;
 import io.registrar.spi.ClosedException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -60,6 +61,12 @@ final class GuardedDatabase implements AutoCloseable {
 
     EngineException(String message, Throwable cause) {
       super(message, cause);
+    }
+
+    /** Whether a file operation has failed, which says nothing about what the files hold. */
+    boolean isIoError() {
+      return Causes.find(this, IOException.class).isPresent()
+          || String.valueOf(getMessage()).contains("IO error: "); // the native library's words
     }
   }
 

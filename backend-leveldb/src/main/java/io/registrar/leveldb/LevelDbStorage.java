@@ -20,7 +20,6 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * writes only the head, so the fence survives a restart.
  *
  * <p>A failed write may or may not have reached the disk, yet LevelDB would continue. This storage
- * rejects all further reads and writes until it is reopened.
+ * rejects all further reads and writes with {@link ClosedException}, so that it is opened again.
  *
  * @hidden
  */
@@ -52,6 +51,7 @@ public final class LevelDbStorage implements Storage {
   private final ReentrantLock writeLock = new ReentrantLock();
   private volatile HeadEntry head;
   private volatile boolean closed;
+  private volatile boolean deleted;
 
   private LevelDbStorage(
       RootDirectory root, Path directory, OpenedDirectory opened, StoreOpener opening) {
@@ -128,6 +128,7 @@ public final class LevelDbStorage implements Storage {
       head = store.write(head.committed(session.floorVersion(), batch.header()), batch);
       return head.version();
     } catch (EngineException e) {
+      LOG.error("LevelDB: {}", e.getMessage(), e.getCause());
       // Rule 5.2: a failed write may have reached the disk.
       throw new CommitUnknownException(String.valueOf(e.getMessage()), e);
     } finally {
@@ -222,9 +223,17 @@ public final class LevelDbStorage implements Storage {
   @Override
   public Optional<Path> deletedFile() {
     store.checkLock(); // an idle leader would otherwise go on serving old records
-    return opened
-        .another()
-        .or(() -> Optional.of(directory.resolve("CURRENT")).filter(Files::notExists));
+    return opened.another().or(this::deletedCurrent);
+  }
+
+  private Optional<Path> deletedCurrent() {
+    Path current = directory.resolve("CURRENT");
+    try {
+      deleted = !StoreFiles.exists(current);
+    } catch (IOException e) {
+      LOG.debug("{} cannot be examined, so the last answer stands", current, e);
+    }
+    return deleted ? Optional.of(current) : Optional.empty();
   }
 
   @Override

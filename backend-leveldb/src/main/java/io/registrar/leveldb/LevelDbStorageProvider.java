@@ -63,7 +63,7 @@ public final class LevelDbStorageProvider implements StorageProvider {
 
   @Override
   public boolean mayHoldRegistry(StorageSettings settings) {
-    return Files.exists(path(settings));
+    return !Files.notExists(path(settings)); // a path that cannot be examined may hold one
   }
 
   /**

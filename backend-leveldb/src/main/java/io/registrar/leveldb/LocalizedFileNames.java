@@ -2,6 +2,7 @@ package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
 import io.registrar.internal.SyncedFiles;
+import io.registrar.leveldb.internal.javaengine.JavaEngineFileNames;
 import io.registrar.spi.IncompatibleException;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -9,12 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +35,7 @@ final class LocalizedFileNames {
    */
   static void rename(Path directory) throws IOException, IncompatibleException {
     Map<Path, Matcher> files = new TreeMap<>();
-    for (Path file : list(directory)) {
+    for (Path file : StoreFiles.list(directory)) {
       Matcher name = NAME.matcher(nameOf(file));
       if (name.matches()) {
         files.put(file, name);
@@ -63,7 +62,7 @@ final class LocalizedFileNames {
   }
 
   private static void move(Path file, Path name) throws IOException, IncompatibleException {
-    if (Files.exists(name)) {
+    if (StoreFiles.exists(name)) {
       throw new IncompatibleException(
           file
               + " and "
@@ -77,7 +76,7 @@ final class LocalizedFileNames {
   /** The manifest that {@code CURRENT} names exists at every step, under one name or the other. */
   private static void renameManifest(Path directory, Map<Path, Matcher> files) throws IOException {
     Path current = directory.resolve(JavaEngineFileNames.currentFileName());
-    String inUse = Files.exists(current) ? Files.readString(current).strip() : "";
+    String inUse = StoreFiles.exists(current) ? Files.readString(current).strip() : "";
     for (Map.Entry<Path, Matcher> file : files.entrySet()) {
       if (file.getValue().group().equals(inUse)) {
         long number = Long.parseLong(file.getValue().group(2));
@@ -88,12 +87,6 @@ final class LocalizedFileNames {
         JavaEngineFileNames.setCurrent(directory, number);
         DurableNames.sync(directory);
       }
-    }
-  }
-
-  private static List<Path> list(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.toList();
     }
   }
 

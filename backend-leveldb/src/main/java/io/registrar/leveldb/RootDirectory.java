@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -38,23 +37,21 @@ record RootDirectory(Path path, List<Integer> levels, String option) {
    * @throws IncompatibleException if the root belongs to something else, or to another format
    */
   void claim() throws IOException, IncompatibleException {
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(path)) {
-      for (Path child : found) {
-        String name = child.getFileName().toString();
-        // Asked each time, because another registry may be claiming the root too.
-        if (Files.exists(path.resolve(FILE))) {
-          read();
-          return;
-        } else if (!name.startsWith(FILE) && !name.equals("lost+found")) {
-          throw new IncompatibleException(
-              path
-                  + " holds files that are not a registry's ("
-                  + name
-                  + "), and no file "
-                  + FILE
-                  + "; choose an empty or a new directory with "
-                  + option);
-        }
+    for (Path child : StoreFiles.list(path)) {
+      String name = child.getFileName().toString();
+      // Asked each time, because another registry may be claiming the root too.
+      if (StoreFiles.exists(path.resolve(FILE))) {
+        read();
+        return;
+      } else if (!name.startsWith(FILE) && !name.equals("lost+found")) {
+        throw new IncompatibleException(
+            path
+                + " holds files that are not a registry's ("
+                + name
+                + "), and no file "
+                + FILE
+                + "; choose an empty or a new directory with "
+                + option);
       }
     }
     write(1);
@@ -91,15 +88,24 @@ record RootDirectory(Path path, List<Integer> levels, String option) {
 
   private void write(int number) throws IOException {
     Path written = Files.createTempFile(path, FILE, ".new");
-    Files.writeString(written, TEXT + number + "\n");
-    SyncedFiles.sync(written);
-    Files.move(written, path.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
-    DurableNames.sync(path);
+    try {
+      Files.writeString(written, TEXT + number + "\n");
+      SyncedFiles.sync(written);
+      Files.move(written, path.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      try {
+        Files.deleteIfExists(written); // or each attempt on a full disk would leave one
+      } catch (IOException left) {
+        e.addSuppressed(left);
+      }
+      throw StoreFiles.named(written, e);
+    }
+    StoreFiles.change(path, () -> DurableNames.sync(path));
   }
 
   private int read() throws IOException, IncompatibleException {
     Path file = path.resolve(FILE);
-    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    String text = new String(StoreFiles.read(file), StandardCharsets.UTF_8);
     for (int number = 1; number <= levels.size(); number++) {
       if (text.equals(TEXT + number + "\n")) {
         return number;

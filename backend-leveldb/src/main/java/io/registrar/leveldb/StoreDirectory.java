@@ -8,9 +8,11 @@ import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Set;
 
 /**
@@ -32,18 +34,12 @@ final class StoreDirectory {
   static Path prepare(RootDirectory root, RegistryName registry) throws StorageException {
     Path absolute = root.path();
     try {
-      DurableNames.make(absolute);
+      make(root, () -> DurableNames.make(absolute));
       root.claim();
       Path directory = absolute.resolve(directoryName(registry));
-      OwnerOnly.makeDirectory(directory);
-      if (!Files.isWritable(directory)) {
-        throw new IOException("no write permission");
-      }
+      make(root, () -> OwnerOnly.makeDirectory(directory));
+      directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
       return directory.toRealPath();
-    } catch (FileAlreadyExistsException e) {
-      throw new IncompatibleException(
-          e.getFile() + " is not a directory; move it aside, or choose another " + root.option(),
-          e);
     } catch (IOException e) {
       throw new UnavailableException(
           "the registry's directory in "
@@ -56,11 +52,26 @@ final class StoreDirectory {
     }
   }
 
+  private static void make(RootDirectory root, StoreFiles.Change creation)
+      throws IOException, IncompatibleException {
+    try {
+      creation.make();
+    } catch (FileAlreadyExistsException e) {
+      // The JDK also says this of a directory that it has failed to examine.
+      Path file = root.path().resolve(String.valueOf(e.getFile()));
+      if (StoreFiles.find(file).filter(BasicFileAttributes::isDirectory).isPresent()) {
+        throw new IOException(file + " could not be examined", e);
+      }
+      throw new IncompatibleException(
+          file + " is not a directory; move it aside, or choose another " + root.option(), e);
+    }
+  }
+
   /** Holds a registry's directory by the path that was given, whose links could be changed. */
   static OpenedDirectory hold(RootDirectory root, Path directory) throws UnavailableException {
     Path below = root.path().resolve(String.valueOf(directory.getFileName()));
     try {
-      boolean leadsThere = Files.exists(below) && Files.isSameFile(below, directory);
+      boolean leadsThere = StoreFiles.exists(below) && Files.isSameFile(below, directory);
       return new OpenedDirectory(leadsThere ? below : directory, MADE_AT_OPENING::contains);
     } catch (IOException e) {
       throw new UnavailableException(

@@ -1,12 +1,11 @@
 package io.registrar.leveldb;
 
 import io.registrar.spi.UnavailableException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.nio.file.attribute.BasicFileAttributes;
 
 /** Measures the free space on a store's disk, and the size of the store's files. */
 final class StoreDisk {
@@ -33,14 +32,14 @@ final class StoreDisk {
   }
 
   private long bytesIn(String suffix) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      // A file that LevelDB has deleted since has length 0.
-      return files
-          .filter(file -> file.toString().endsWith(suffix))
-          .map(Path::toFile)
-          .mapToLong(File::length)
-          .sum();
+    long bytes = 0;
+    for (Path file : StoreFiles.list(directory)) {
+      if (file.toString().endsWith(suffix)) {
+        // LevelDB may have deleted it since.
+        bytes += StoreFiles.find(file).map(BasicFileAttributes::size).orElse(0L);
+      }
     }
+    return bytes;
   }
 
   /**

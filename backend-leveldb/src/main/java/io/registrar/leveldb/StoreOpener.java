@@ -10,6 +10,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.ProcessLock;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.iq80.leveldb.DB;
@@ -44,7 +45,7 @@ record StoreOpener(OpenStore store, HeadEntry head) {
       StoreOpener opening = open(processLock, lockWatch, engine, pathOption);
       opened = true;
       return opening;
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       throw new UnavailableException(
           "the store in " + directory + " cannot be opened (" + e + "); check the disk", e);
     } finally {
@@ -69,7 +70,7 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     @Nullable AcknowledgedMark mark = null;
     boolean opened = false;
     try {
-      DurableNames.sync(directory);
+      StoreFiles.change(directory, () -> DurableNames.sync(directory));
       // The mark advances only after the writes that it covers are known to exist.
       mark = AcknowledgedMark.create(directory, check.acknowledged());
       OpenStore store = new OpenStore(processLock, lockWatch, database, mark, diskSpace);
@@ -79,9 +80,12 @@ record StoreOpener(OpenStore store, HeadEntry head) {
       return new StoreOpener(store, head);
     } finally {
       if (!opened) {
-        database.close();
-        if (mark != null) {
-          mark.close();
+        try {
+          database.close();
+        } finally {
+          if (mark != null) {
+            mark.close();
+          }
         }
       }
     }

@@ -3,7 +3,6 @@ package io.registrar.leveldb;
 import io.registrar.internal.SyncedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -20,13 +19,13 @@ final class TablePadding {
 
   /** Inserts the zeros. The table is replaced atomically. */
   static void add(Path table) throws IOException {
-    byte[] found = Files.readAllBytes(table);
+    byte[] found = StoreFiles.read(table);
     int footerAt = found.length - TableBlocks.FOOTER;
     ByteBuffer padded = ByteBuffer.allocate(found.length + BYTES);
     padded.put(found, 0, footerAt).putInt(0).put(found, footerAt, TableBlocks.FOOTER).flip();
     // The copy ends in "dbtmp" so that, if a crash leaves it behind, LevelDB deletes it on the next
     // open.
     Path copy = Path.of(table.toString().replaceFirst("sst$", "dbtmp"));
-    SyncedFiles.replace(table, copy, padded);
+    StoreFiles.change(copy, () -> SyncedFiles.replace(table, copy, padded));
   }
 }

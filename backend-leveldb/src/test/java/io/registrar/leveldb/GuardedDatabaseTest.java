@@ -163,9 +163,8 @@ class GuardedDatabaseTest {
       assertThatThrownBy(() -> session.commit(put("later", "1"), SOON))
           .isInstanceOf(ClosedException.class)
           .hasCauseInstanceOf(CommitUnknownException.class);
-      assertThatThrownBy(() -> storage.read(SOON)).isInstanceOf(UnavailableException.class);
-      assertThatThrownBy(() -> TestStores.acquire(storage))
-          .isInstanceOf(UnavailableException.class);
+      assertThatThrownBy(() -> storage.read(SOON)).isInstanceOf(ClosedException.class);
+      assertThatThrownBy(() -> TestStores.acquire(storage)).isInstanceOf(ClosedException.class);
       assertThat(writes).hasValue(3);
     }
     Map<String, String> after = TestStores.contents(work);
@@ -182,7 +181,7 @@ class GuardedDatabaseTest {
       StorageSession session = TestStores.acquire(storage);
       assertThatThrownBy(() -> TestStores.acquire(storage))
           .isInstanceOf(UnavailableException.class);
-      assertThatThrownBy(() -> session.confirm(SOON)).isInstanceOf(UnavailableException.class);
+      assertThatThrownBy(() -> session.confirm(SOON)).isInstanceOf(ClosedException.class);
     }
   }
 
@@ -194,8 +193,7 @@ class GuardedDatabaseTest {
             TestStores.root(work), TestStores.files(work), failingAt(1, new AtomicInteger()))) {
       assertThatThrownBy(() -> TestStores.acquire(storage))
           .isInstanceOf(UnavailableException.class);
-      assertThatThrownBy(() -> TestStores.acquire(storage))
-          .isInstanceOf(UnavailableException.class);
+      assertThatThrownBy(() -> TestStores.acquire(storage)).isInstanceOf(ClosedException.class);
     }
   }
 

@@ -3,6 +3,7 @@ package io.registrar.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.disk.WatchedDisk;
+import io.registrar.leveldb.internal.javaengine.JavaEngineFileNames;
 import io.registrar.spi.RegistryName;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.registrar.leveldb;
+package io.registrar.leveldb.internal.javaengine;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -9,20 +9,21 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.util.HashMap;
 import java.util.Map;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 
 /**
- * Loads a private copy of LevelDB's Java port, with {@link JavaEngineFileNames} replacing the class
- * that names its files. This makes the backend independent of the default locale, which belongs to
- * the application, and of the application's own use of the port. The copy opens its files through
- * {@link JavaEngineFiles}.
+ * [Internal] Loads a private copy of LevelDB's Java port, in which the classes of this package
+ * replace some that it names. The application's own use of the port is not affected.
  *
  * <p>It only requires that the classes can be read as resources. This holds for jars, directories,
  * and the loaders of executable jars and application servers.
+ *
+ * @hidden
  */
-final class JavaEngineLoader extends ClassLoader {
+public final class JavaEngineLoader extends ClassLoader {
   private static final String PORT = "org.iq80.leveldb.";
   private static final String ORIGINAL = "org/iq80/leveldb/impl/Filename";
   private static final String REPLACEMENT = pathOf(JavaEngineFileNames.class);
@@ -37,6 +38,22 @@ final class JavaEngineLoader extends ClassLoader {
           "java/io/RandomAccessFile",
           pathOf(JavaEngineFiles.Lockable.class));
 
+  /** What is replaced in one class only, also as the type of its fields. */
+  private static final Map<String, Map<String, String>> REPLACEMENTS_IN =
+      Map.of(
+          "org/iq80/leveldb/impl/DbImpl",
+          Map.of(
+              "java/util/concurrent/Executors",
+              pathOf(JavaEngineCompactions.class),
+              "java/util/concurrent/locks/ReentrantLock",
+              pathOf(JavaEngineCompactions.PortLock.class),
+              "java/util/concurrent/locks/Condition",
+              pathOf(JavaEngineCompactions.Progress.class),
+              "org/iq80/leveldb/impl/TableCache",
+              pathOf(JavaEngineTables.class)),
+          "org/iq80/leveldb/impl/VersionSet",
+          Map.of("java/util/concurrent/atomic/AtomicLong", pathOf(JavaEngineNumbers.class)));
+
   static {
     registerAsParallelCapable();
   }
@@ -50,7 +67,7 @@ final class JavaEngineLoader extends ClassLoader {
         Constructor<?> constructor =
             new JavaEngineLoader()
                 .loadClass(JavaEngineDatabase.class.getName())
-                .getDeclaredConstructor(Options.class, File.class);
+                .getDeclaredConstructor(Options.class, File.class, JavaEngineCompactions.class);
         constructor.setAccessible(true);
         return constructor;
       } catch (ReflectiveOperationException e) {
@@ -64,9 +81,14 @@ final class JavaEngineLoader extends ClassLoader {
   }
 
   /** Opens or creates a database; fails as the port does. */
-  static DB open(Options options, File directory) throws IOException {
+  public static DB open(Options options, File directory) throws IOException {
+    return JavaEngineOpening.openOrRelease(directory, it -> construct(options, directory, it));
+  }
+
+  private static DB construct(Options options, File directory, JavaEngineCompactions compactions)
+      throws IOException {
     try {
-      return (DB) Loaded.DATABASE.newInstance(options, directory);
+      return (DB) Loaded.DATABASE.newInstance(options, directory, compactions);
     } catch (InvocationTargetException e) {
       if (e.getCause() instanceof IOException failure) {
         throw failure;
@@ -98,6 +120,7 @@ final class JavaEngineLoader extends ClassLoader {
   private static boolean isPortClass(String name) {
     return name.startsWith(PORT) && name.indexOf('.', PORT.length()) > 0
         || name.equals(JavaEngineDatabase.class.getName())
+        || name.equals(JavaEngineTables.class.getName())
         || name.equals(JavaEngineFileNames.class.getName());
   }
 
@@ -110,7 +133,7 @@ final class JavaEngineLoader extends ClassLoader {
       }
       byte[] code = found.readAllBytes();
       boolean names = path.equals(REPLACEMENT) || path.startsWith(ORIGINAL);
-      byte[] linked = names ? code : withReplacement(code);
+      byte[] linked = names ? code : withReplacements(code, replacementsIn(path));
       return defineClass(name, linked, 0, linked.length, getClass().getProtectionDomain());
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);
@@ -121,8 +144,22 @@ final class JavaEngineLoader extends ClassLoader {
     return type.getName().replace('.', '/');
   }
 
+  private static Map<String, String> replacementsIn(String path) {
+    Map<String, String> all = new HashMap<>(REPLACEMENTS);
+    REPLACEMENTS_IN
+        .getOrDefault(path, Map.of())
+        .forEach(
+            (from, to) -> {
+              all.put(from, to);
+              all.put("L" + from + ";", "L" + to + ";");
+              all.put("()L" + from + ";", "()L" + to + ";");
+            });
+    return all;
+  }
+
   /** Redirects a class's calls to the replacements by rewriting its constant pool. */
-  private static byte[] withReplacement(byte[] code) throws IOException {
+  private static byte[] withReplacements(byte[] code, Map<String, String> replacements)
+      throws IOException {
     ByteArrayOutputStream linked = new ByteArrayOutputStream(code.length + REPLACEMENT.length());
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(code));
         DataOutputStream out = new DataOutputStream(linked)) {
@@ -135,7 +172,7 @@ final class JavaEngineLoader extends ClassLoader {
         switch (tag) {
           case 1 -> {
             String text = in.readUTF();
-            out.writeUTF(REPLACEMENTS.getOrDefault(text, text));
+            out.writeUTF(replacements.getOrDefault(text, text));
           }
           case 5, 6 -> {
             out.writeLong(in.readLong());

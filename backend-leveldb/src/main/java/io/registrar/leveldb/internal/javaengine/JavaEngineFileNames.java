@@ -1,12 +1,15 @@
-package io.registrar.leveldb;
+package io.registrar.leveldb.internal.javaengine;
 
 import io.registrar.internal.SyncedFiles;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.iq80.leveldb.impl.Filename;
 
 /**
@@ -35,13 +38,19 @@ public final class JavaEngineFileNames {
     return String.format(Locale.ROOT, form, number);
   }
 
-  /** Makes a manifest the one in use. */
-  public static boolean setCurrentFile(File directory, long manifest) throws IOException {
-    setCurrent(directory.toPath(), manifest);
-    return true;
+  /** Fails unchecked, because the port answers an {@code IOException} by deleting a log. */
+  public static boolean setCurrentFile(File directory, long manifest) {
+    try {
+      setCurrent(directory.toPath(), manifest);
+      return true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          new File(directory, currentFileName()) + " cannot be replaced: " + e, e);
+    }
   }
 
-  static void setCurrent(Path directory, long manifest) throws IOException {
+  /** Makes a manifest the one in use. */
+  public static void setCurrent(Path directory, long manifest) throws IOException {
     Path written = directory.resolve(numbered("%06d.dbtmp", manifest));
     String name = descriptorFileName(manifest) + "\n";
     Path current = directory.resolve(Filename.currentFileName());
@@ -60,7 +69,12 @@ public final class JavaEngineFileNames {
     return Filename.parseFileName(file);
   }
 
+  /** Fails unchecked, because the port answers an {@code IOException} by deleting tables. */
   public static List<File> listFiles(File directory) {
-    return Filename.listFiles(directory);
+    try (Stream<Path> files = Files.list(directory.toPath())) {
+      return files.map(Path::toFile).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }
