@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,6 +35,11 @@ final class LogRecords {
   /** The complete records, from the start of the file. */
   List<byte[]> records() {
     return records;
+  }
+
+  /** The file up to the end of its last complete record. */
+  ByteBuffer valid() {
+    return ByteBuffer.wrap(file, 0, validBytes);
   }
 
   /** Where the last complete record ends. */

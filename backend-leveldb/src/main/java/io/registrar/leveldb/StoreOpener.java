@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.iq80.leveldb.DB;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +32,9 @@ record StoreOpener(OpenStore store, HeadEntry head) {
   /** How the native library's and the Java port's messages begin if the lock is already held. */
   private static final List<String> LOCKED =
       List.of("IO error: lock ", "Unable to acquire lock on ");
+
+  /** How the engines deny files that {@link StoreCheck} has just read. */
+  private static final Pattern UNSEEN = Pattern.compile("\\d+ missing files|create.if.missing");
 
   static StoreOpener open(
       Path directory, OpenedDirectory held, Engines.Engine engine, String pathOption)
@@ -74,7 +78,7 @@ record StoreOpener(OpenStore store, HeadEntry head) {
       // The mark advances only after the writes that it covers are known to exist.
       mark = AcknowledgedMark.create(directory, check.acknowledged());
       OpenStore store = new OpenStore(processLock, lockWatch, database, mark, diskSpace);
-      HeadEntry head = readHead(store, check);
+      HeadEntry head = readHead(store, database, check);
       mark.moveTo(head.sequence());
       opened = true;
       return new StoreOpener(store, head);
@@ -106,6 +110,15 @@ record StoreOpener(OpenStore store, HeadEntry head) {
                 + pathOption,
             e);
       }
+      if (UNSEEN.matcher(message).find()) {
+        throw new UnavailableException(
+            "LevelDB has failed to list "
+                + directory
+                + " or to examine its file CURRENT, so it overlooks files that are there ("
+                + message
+                + "); check the disk",
+            e);
+      }
       if (message.startsWith("Corruption")) {
         throw new DamagedException(
             "LevelDB refuses the store in "
@@ -121,10 +134,16 @@ record StoreOpener(OpenStore store, HeadEntry head) {
   }
 
   /** The head, with its sequence number advanced to the last write in the files. */
-  private static HeadEntry readHead(OpenStore store, StoreCheck check) throws StorageException {
+  private static HeadEntry readHead(OpenStore store, GuardedDatabase database, StoreCheck check)
+      throws IOException, StorageException {
     try (LevelDbSnapshot snapshot = store.snapshot()) {
       HeadEntry head = snapshot.head();
       if (head.sequence() < check.acknowledged()) {
+        if (check.logsHoldAcknowledged()) {
+          database.close();
+          check.restoreLogs();
+          throw new IOException("LevelDB has failed to list it, and so has skipped a log");
+        }
         throw new DamagedException(
             "the store in "
                 + store.directory()

@@ -53,10 +53,39 @@ class FileErrorTest {
     Map<String, String> stored = TestStores.smallStore(work);
     Path current = TestStores.files(work).resolve("CURRENT");
     Engines.Engine engine = Engines.choose(choice, OptionSpelling.FLAGS);
-    hide(current);
-    assertThatThrownBy(() -> engine.open(TestStores.files(work)).close())
+    Engines.Engine blind =
+        directory -> {
+          hide(current);
+          return engine.open(directory);
+        };
+    assertThatThrownBy(() -> TestStores.open(work, blind))
+        .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("CURRENT");
     restore(current);
+    assertThat(TestStores.contents(work)).isEqualTo(stored);
+  }
+
+  /** The native library takes a listing that fails half-way for a complete one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"*.log", "*.sst"})
+  void aFileThatTheEngineOverlooksIsNotLost(String name) throws Exception {
+    Map<String, String> stored = TestStores.smallStore(work);
+    Path file = find(TestStores.files(work), name);
+    Engines.Engine engine = Engines.choose(EngineChoice.NATIVE, OptionSpelling.FLAGS);
+    Engines.Engine blind =
+        directory -> {
+          Path hidden = Files.move(file, work.resolve("hidden"));
+          try {
+            return engine.open(directory);
+          } finally {
+            if (name.equals("*.sst")) { // a log that it has skipped, it deletes
+              Files.move(hidden, file);
+            }
+          }
+        };
+    assertThatThrownBy(() -> TestStores.open(work, blind))
+        .isInstanceOf(UnavailableException.class)
+        .hasMessageContaining("failed to list");
     assertThat(TestStores.contents(work)).isEqualTo(stored);
   }
 

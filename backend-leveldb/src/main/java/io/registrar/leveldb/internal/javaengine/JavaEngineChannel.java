@@ -62,7 +62,11 @@ final class JavaEngineChannel extends FileChannel {
 
   @Override
   public int write(ByteBuffer from) throws IOException {
-    return (int) write(new ByteBuffer[] {from}, 0, 1);
+    int total = from.remaining();
+    while (from.hasRemaining()) {
+      call(() -> plain.write(from));
+    }
+    return total;
   }
 
   /** Writes all of it, because the port does not expect a short write. */
