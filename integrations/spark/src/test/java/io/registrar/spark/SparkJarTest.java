@@ -66,7 +66,9 @@ class SparkJarTest {
   @Test
   void loaderOfLevelDbsPortKnowsTheRelocatedName() throws IOException {
     try (ZipFile jar = new ZipFile(SparkHome.JAR.toFile())) {
-      assertThat(jar.getInputStream(jar.getEntry("io/registrar/leveldb/JavaEngineLoader.class")))
+      assertThat(
+              jar.getInputStream(
+                  jar.getEntry("io/registrar/leveldb/internal/javaengine/JavaEngineLoader.class")))
           .asString(ISO_8859_1)
           .contains("spark.internal.org.iq80.leveldb.", "spark/internal/org/iq80/leveldb/impl/");
     }
