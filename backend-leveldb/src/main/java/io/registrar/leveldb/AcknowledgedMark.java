@@ -1,6 +1,8 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.FileErrors;
+import io.registrar.disk.internal.Presence;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.spi.DamagedException;
 import java.io.IOException;
@@ -47,7 +49,7 @@ final class AcknowledgedMark implements AutoCloseable {
    */
   static OptionalLong read(Path directory) throws IOException, DamagedException {
     Path path = directory.resolve(FILE);
-    if (!StoreFiles.exists(path)) {
+    if (!Presence.exists(path)) {
       return OptionalLong.empty();
     }
     byte[] found = StoreFiles.read(path);
@@ -69,7 +71,7 @@ final class AcknowledgedMark implements AutoCloseable {
   static AcknowledgedMark create(Path directory, long sequence) throws IOException {
     Path path = directory.resolve(FILE);
     ByteBuffer mark = ByteBuffer.allocate(Long.BYTES).putLong(0, seal(sequence));
-    if (!StoreFiles.exists(path)) {
+    if (!Presence.exists(path)) {
       // A crash must not leave an empty mark, which would read as damage.
       Path unfinished = directory.resolve(UNFINISHED);
       StoreFiles.change(unfinished, () -> SyncedFiles.replace(path, unfinished, mark.duplicate()));
@@ -82,7 +84,7 @@ final class AcknowledgedMark implements AutoCloseable {
       channel.force(true);
       return new AcknowledgedMark(channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES));
     } catch (IOException e) {
-      throw StoreFiles.named(path, e);
+      throw FileErrors.named(path, e);
     }
   }
 

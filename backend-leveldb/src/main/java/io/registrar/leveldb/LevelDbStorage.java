@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.internal.OpenedDirectory;
+import io.registrar.disk.internal.Presence;
 import io.registrar.leveldb.GuardedDatabase.EngineException;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
@@ -229,7 +230,7 @@ public final class LevelDbStorage implements Storage {
   private Optional<Path> deletedCurrent() {
     Path current = directory.resolve("CURRENT");
     try {
-      deleted = !StoreFiles.exists(current);
+      deleted = !Presence.exists(current);
     } catch (IOException e) {
       LOG.debug("{} cannot be examined, so the last answer stands", current, e);
     }

@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.Presence;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.leveldb.internal.javaengine.JavaEngineFileNames;
 import io.registrar.spi.IncompatibleException;
@@ -62,7 +63,7 @@ final class LocalizedFileNames {
   }
 
   private static void move(Path file, Path name) throws IOException, IncompatibleException {
-    if (StoreFiles.exists(name)) {
+    if (Presence.exists(name)) {
       throw new IncompatibleException(
           file
               + " and "
@@ -76,7 +77,7 @@ final class LocalizedFileNames {
   /** The manifest that {@code CURRENT} names exists at every step, under one name or the other. */
   private static void renameManifest(Path directory, Map<Path, Matcher> files) throws IOException {
     Path current = directory.resolve(JavaEngineFileNames.currentFileName());
-    String inUse = StoreFiles.exists(current) ? Files.readString(current).strip() : "";
+    String inUse = Presence.exists(current) ? Files.readString(current).strip() : "";
     for (Map.Entry<Path, Matcher> file : files.entrySet()) {
       if (file.getValue().group().equals(inUse)) {
         long number = Long.parseLong(file.getValue().group(2));

@@ -1,6 +1,8 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.FileErrors;
+import io.registrar.disk.internal.Presence;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.UnavailableException;
@@ -40,7 +42,7 @@ record RootDirectory(Path path, List<Integer> levels, String option) {
     for (Path child : StoreFiles.list(path)) {
       String name = child.getFileName().toString();
       // Asked each time, because another registry may be claiming the root too.
-      if (StoreFiles.exists(path.resolve(FILE))) {
+      if (Presence.exists(path.resolve(FILE))) {
         read();
         return;
       } else if (!name.startsWith(FILE) && !name.equals("lost+found")) {
@@ -98,7 +100,7 @@ record RootDirectory(Path path, List<Integer> levels, String option) {
       } catch (IOException left) {
         e.addSuppressed(left);
       }
-      throw StoreFiles.named(written, e);
+      throw FileErrors.named(written, e);
     }
     StoreFiles.change(path, () -> DurableNames.sync(path));
   }

@@ -3,6 +3,7 @@ package io.registrar.leveldb;
 import io.registrar.disk.DurableNames;
 import io.registrar.disk.internal.OpenedDirectory;
 import io.registrar.disk.internal.OwnerOnly;
+import io.registrar.disk.internal.Presence;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
@@ -71,7 +72,7 @@ final class StoreDirectory {
   static OpenedDirectory hold(RootDirectory root, Path directory) throws UnavailableException {
     Path below = root.path().resolve(String.valueOf(directory.getFileName()));
     try {
-      boolean leadsThere = StoreFiles.exists(below) && Files.isSameFile(below, directory);
+      boolean leadsThere = Presence.exists(below) && Files.isSameFile(below, directory);
       return new OpenedDirectory(leadsThere ? below : directory, MADE_AT_OPENING::contains);
     } catch (IOException e) {
       throw new UnavailableException(

@@ -1,9 +1,8 @@
 package io.registrar.leveldb;
 
-import io.registrar.internal.Causes;
+import io.registrar.disk.internal.FileErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -30,15 +29,11 @@ final class StoreFiles {
     }
   }
 
-  static boolean exists(Path file) throws IOException {
-    return find(file).isPresent();
-  }
-
   static List<Path> list(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.toList();
     } catch (UncheckedIOException e) {
-      throw named(directory, Objects.requireNonNull(e.getCause()));
+      throw FileErrors.named(directory, Objects.requireNonNull(e.getCause()));
     }
   }
 
@@ -46,7 +41,7 @@ final class StoreFiles {
     try {
       return Files.readAllBytes(file);
     } catch (IOException e) {
-      throw named(file, e);
+      throw FileErrors.named(file, e);
     }
   }
 
@@ -54,14 +49,7 @@ final class StoreFiles {
     try {
       change.make();
     } catch (IOException e) {
-      throw named(file, e);
+      throw FileErrors.named(file, e);
     }
-  }
-
-  /** The JDK names the file when it fails to open it, but not when it fails to use it. */
-  static IOException named(Path file, IOException e) {
-    return e instanceof FileSystemException
-        ? e
-        : new IOException(file + ": " + Causes.message(e), e);
   }
 }
