@@ -1,6 +1,12 @@
 package io.registrar.leader.internal.loop;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.GrowingPause;
+import io.registrar.leader.internal.storage.OpenStorage;
+import io.registrar.leader.internal.term.EndReason;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -9,13 +15,24 @@ import java.util.concurrent.TimeUnit;
  * thread-safe.
  */
 final class Backoff {
-
+  private static final int QUICK_RETRIES_OF_A_DISK = 8;
+  private static final Duration FOR_A_FAILING_DISK = Duration.ofSeconds(10);
   private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final GrowingPause pause = GrowingPause.forTakeover();
 
-  long nextMillis() {
-    long ceiling = pause.next().toMillis();
+  private int diskFailures;
+
+  /**
+   * A single master's takeovers on a disk that stays full become rare, because each writes to that
+   * disk and to the log.
+   */
+  long nextMillis(EndReason why, Optional<OpenStorage> open) {
+    boolean alone = open.filter(it -> it.election().isEmpty()).isPresent();
+    boolean ofDisk = alone && Causes.find(why.cause().orElse(null), IOException.class).isPresent();
+    diskFailures = ofDisk ? diskFailures + 1 : 0;
+    Duration next = diskFailures > QUICK_RETRIES_OF_A_DISK ? FOR_A_FAILING_DISK : pause.next();
+    long ceiling = next.toMillis();
     return ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling + 1);
   }
 
@@ -23,6 +40,7 @@ final class Backoff {
   void led(long nanos) {
     if (nanos >= STEADY_NANOS) {
       pause.reset();
+      diskFailures = 0;
     }
   }
 }
