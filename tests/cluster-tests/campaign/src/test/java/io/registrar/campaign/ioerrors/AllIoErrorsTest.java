@@ -1,0 +1,64 @@
+package io.registrar.campaign.ioerrors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.fixture.junit.ThisRun;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Lists the sites at which masters touch their files, and fails each. */
+@Tag("long")
+class AllIoErrorsTest {
+  @Test
+  void aFailedCallLosesNothingAndTheMasterComesBack(@TempDir Path directory) throws IOException {
+    Bench bench = new Bench(directory);
+    Map<Site, Integer> sites = withoutRepeats(bench.survey(setUps()));
+    List<Case> all = new ArrayList<>();
+    sites.forEach((site, calls) -> all.addAll(Case.allAt(site, calls)));
+    // This also mixes the cases that compute with those that wait.
+    Collections.shuffle(all, new Random(ThisRun.seed(1)));
+    Map<String, Integer> byCall = new TreeMap<>();
+    sites.keySet().forEach(site -> byCall.merge(site.call(), 1, Integer::sum));
+    System.out.println(sites.size() + " sites with " + all.size() + " cases; by call: " + byCall);
+
+    List<Case> cases = all.stream().limit(ThisRun.cases(all.size())).toList();
+    List<Verdict> verdicts = bench.judge(Lives.Job.TRY, cases);
+
+    Bench.requireNone(verdicts, Verdict::breaksTheRule);
+    // Some calls depend on timing, but a library that strikes seldom would prove nothing.
+    assertThat(verdicts.stream().filter(it -> it.outcome() == Verdict.Outcome.NOT_REACHED).count())
+        .as("the cases whose call was not made")
+        .isLessThanOrEqualTo(cases.size() / 4);
+  }
+
+  private static List<SetUp> setUps() {
+    String names = System.getProperty("io.setUps", "").toUpperCase(Locale.ROOT);
+    return names.isEmpty()
+        ? List.of(SetUp.values())
+        : Stream.of(names.split(",")).map(SetUp::valueOf).toList();
+  }
+
+  /** The large writes come by the sites of the small ones again, which cost less to reach. */
+  private static Map<Site, Integer> withoutRepeats(Map<Site, Integer> sites) {
+    Map<Site, Integer> kept = new LinkedHashMap<>(sites);
+    for (Site site : sites.keySet()) {
+      // A segment also takes snapshots, so it is failed in both.
+      if (site.phase() == Phase.COMMIT && !site.file().contains("segment")) {
+        kept.remove(new Site(site.setUp(), Phase.BULK, site.call(), site.file(), site.thread()));
+      }
+    }
+    return kept;
+  }
+}

@@ -1,0 +1,44 @@
+package io.registrar.campaign.ioerrors;
+
+import io.registrar.leader.AfterLostLead;
+import java.util.List;
+
+/**
+ * One fault in one life. Its text is what {@code -Dio.case} takes.
+ *
+ * @param skip how many calls at the site pass first
+ */
+record Case(AfterLostLead after, Errno error, Spread spread, int skip, Site site) {
+  /** What fails after the first call. */
+  enum Spread {
+    /** Nothing. */
+    ONCE,
+    /** For a few seconds, every call on the disk that the error can hit. */
+    LASTING
+  }
+
+  static Case parse(String text) {
+    String[] words = text.strip().split(" +", 5);
+    return new Case(
+        AfterLostLead.valueOf(words[0]),
+        Errno.valueOf(words[1]),
+        Spread.valueOf(words[2]),
+        Integer.parseInt(words[3]),
+        Site.parse(words[4]));
+  }
+
+  /** Both spreads meet both settings, and both the site's first call and one in the middle. */
+  static List<Case> allAt(Site site, int calls) {
+    Errno likely = Errno.likelyFor(site.call());
+    return List.of(
+        new Case(AfterLostLead.STANDBY, Errno.EIO, Spread.ONCE, 0, site),
+        new Case(AfterLostLead.EXIT, Errno.EIO, Spread.ONCE, calls / 2, site),
+        new Case(AfterLostLead.STANDBY, likely, Spread.LASTING, calls / 2, site),
+        new Case(AfterLostLead.EXIT, likely, Spread.LASTING, 0, site));
+  }
+
+  @Override
+  public String toString() {
+    return after + " " + error + " " + spread + " " + skip + " " + site;
+  }
+}

@@ -1,0 +1,49 @@
+package io.registrar.campaign.ioerrors;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** The faulty disk of one case, by way of the preloaded {@code io-errors.c}. */
+record Disk(Path home) {
+  Path directory() {
+    return home.resolve("disk");
+  }
+
+  void beginTrace() throws IOException {
+    Files.createFile(home.resolve("trace"));
+  }
+
+  /** A line for each call since then: the call, the file and the thread. */
+  List<String> trace() throws IOException {
+    return Files.readAllLines(home.resolve("trace"));
+  }
+
+  void arm(Case fault) throws IOException {
+    String plan =
+        String.join(
+            " ",
+            Integer.toString(fault.error().number()),
+            fault.spread().name().toLowerCase(Locale.ROOT),
+            Integer.toString(fault.skip()),
+            fault.site().call(),
+            fault.site().file(),
+            fault.site().thread());
+    // The library must never read half a plan.
+    Files.move(Files.writeString(home.resolve("plan.new"), plan), home.resolve("plan"));
+  }
+
+  void lift() throws IOException {
+    Files.delete(home.resolve("plan"));
+  }
+
+  boolean hasStruck() {
+    return Files.exists(home.resolve("failed"));
+  }
+
+  int failedCalls() throws IOException {
+    return Files.readAllLines(home.resolve("failed")).size();
+  }
+}

@@ -1,0 +1,26 @@
+package io.registrar.campaign.ioerrors;
+
+/** The parts of a master's life in which a fault can strike. */
+enum Phase {
+  /** The first start, on an empty directory. */
+  START,
+  /** A few small writes. */
+  COMMIT,
+  /** No writes. */
+  IDLE,
+  /** Enough large writes for snapshots and compactions. */
+  BULK,
+  /** The start of one member of three, which has missed such writes. */
+  CATCH_UP,
+  CLOSE,
+  /** A start on the files that such writes have left. */
+  RESTART;
+
+  boolean isRunning() {
+    return this == COMMIT || this == IDLE || this == BULK;
+  }
+
+  boolean occursIn(SetUp setUp) {
+    return this != CATCH_UP || setUp.masters() > 1;
+  }
+}

@@ -1,0 +1,175 @@
+package io.registrar.campaign.ioerrors;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.registrar.campaign.ioerrors.Verdict.Outcome;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.LeaderEnd;
+import io.registrar.record.Registry;
+import io.registrar.spi.UnavailableException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * One life with one fault, judged by the rule: once the disk works again, the master writes within
+ * 30 s, or has ended with a message that names the file and the cause. Its next start has every
+ * acknowledged write and no refused one.
+ */
+final class Trial {
+  private static final int RULE_SECONDS = 30;
+
+  /** For what the rule sets no time. */
+  private static final int PATIENCE_SECONDS = 90;
+
+  private static final int MOST_FAILED_CALLS_IN_A_SECOND = 500;
+  private static final Pattern REPAIR_OF_FILES =
+      Pattern.compile("\\baside\\b|a backup|empty directory|--salvage|accept-loss");
+
+  private final Case fault;
+  private final Disk disk;
+  private final Masters masters;
+  private final List<String> violations = new ArrayList<>();
+
+  Trial(Case fault, Disk disk) {
+    this.fault = fault;
+    this.disk = disk;
+    masters = new Masters(disk, fault.site().setUp(), fault.after());
+  }
+
+  /** Waits so many seconds after the phase for a call that has not come yet. */
+  Verdict run(int lingerSeconds) throws IOException, InterruptedException {
+    Outcome outcome = Outcome.NOT_REACHED;
+    try (masters) {
+      if (strike(lingerSeconds)) {
+        outcome = fault.site().phase() == Phase.CLOSE ? Outcome.CLOSED : judgeTheMaster();
+        Remains.spinningThreads().ifPresent(violations::add);
+        masters.close();
+        judgeTheNextStart();
+      }
+    }
+    Remains.threads().ifPresent(violations::add);
+    Remains.openFiles(disk.home()).ifPresent(violations::add);
+    return new Verdict(
+        fault, outcome, String.join("; ", violations).replace(disk.home() + "/", ""));
+  }
+
+  /** Returns with the disk sound again; false if no call has failed. */
+  private boolean strike(int lingerSeconds) throws IOException {
+    Life life = new Life(fault.site().setUp(), masters, disk);
+    life.leadUpTo(fault.site().phase());
+    disk.arm(fault);
+    life.live(fault.site().phase());
+    if (Waits.within(lingerSeconds, disk::hasStruck) && fault.spread() == Case.Spread.LASTING) {
+      letItLast();
+    }
+    disk.lift();
+    return disk.hasStruck();
+  }
+
+  /** The master meets the failing disk first idle, and then with a writer. */
+  private void letItLast() throws IOException {
+    long began = System.nanoTime();
+    int before = disk.failedCalls();
+    Waits.pause(1_500);
+    for (int i = 0; i < 8; i++) {
+      masters.write();
+      Waits.pause(250);
+    }
+    long rate = (disk.failedCalls() - before) / NANOSECONDS.toSeconds(System.nanoTime() - began);
+    if (rate > MOST_FAILED_CALLS_IN_A_SECOND) {
+      violations.add("it retries without a pause, " + rate + " calls in a second");
+    }
+  }
+
+  private Outcome judgeTheMaster() {
+    LeaderElector master = masters.first();
+    // A failure may show only after a write or two, so it must work for a second in a row.
+    boolean settles =
+        Waits.within(RULE_SECONDS, () -> master.ended().isDone() || works())
+            && Waits.within(RULE_SECONDS, () -> master.ended().isDone() || keepsWorking());
+    if (master.ended().isDone()) {
+      judgeTheEnd(master.ended().join());
+      return Outcome.ENDED;
+    }
+    if (!settles) {
+      violations.add("it neither works nor ends: " + standing());
+      return Outcome.STUCK;
+    }
+    if (!Waits.within(PATIENCE_SECONDS, () -> votes() || master.ended().isDone())) {
+      violations.add("it does not vote again: " + standing());
+    }
+    return Outcome.WORKS;
+  }
+
+  private boolean works() {
+    return masters.write() && masters.first().health().isInOrder();
+  }
+
+  private boolean keepsWorking() {
+    for (int i = 0; i < 5; i++) {
+      Waits.pause(250);
+      if (!works()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean votes() {
+    return masters.first().storageGauges().entrySet().stream()
+        .noneMatch(gauge -> gauge.getKey().endsWith("log_recovered") && gauge.getValue() == 0);
+  }
+
+  private void judgeTheEnd(LeaderEnd end) {
+    String message = end.explanation();
+    List<String> flaws = new ArrayList<>();
+    if (!message.contains(disk.directory().toString())) {
+      flaws.add("names no file");
+    }
+    if (!fault.error().isNamedIn(message)) {
+      flaws.add("names no cause");
+    }
+    if (REPAIR_OF_FILES.matcher(message).find()) {
+      flaws.add("advises a repair of sound files");
+    }
+    // Somebody must give a permission back, but after the other errors a new start is enough.
+    if (end.next() == LeaderEnd.Next.REPAIR
+        && fault.site().phase().isRunning()
+        && fault.error() != Errno.EACCES) {
+      flaws.add("says that a new start will not help");
+    }
+    if (!flaws.isEmpty()) {
+      violations.add(
+          "its end " + String.join(" and ", flaws) + ": " + end.reason() + ", " + message);
+    }
+    // A new log needs all its members, so two may rightly wait for the third.
+    if (fault.site().setUp().masters() > 1
+        && masters.ledger().hasAcknowledged()
+        && !Waits.within(PATIENCE_SECONDS, masters::write)) {
+      violations.add("the other members do not take over");
+    }
+  }
+
+  private void judgeTheNextStart() throws InterruptedException {
+    masters.start();
+    LeaderElector master = masters.first();
+    if (!Waits.within(PATIENCE_SECONDS, () -> master.ended().isDone() || works())
+        || master.ended().isDone()) {
+      violations.add("the next start fails: " + standing());
+      return;
+    }
+    try {
+      Registry records = master.current(Duration.ofSeconds(PATIENCE_SECONDS));
+      violations.addAll(masters.ledger().contradictions(records));
+    } catch (UnavailableException e) {
+      violations.add("the next start cannot read: " + e);
+    }
+  }
+
+  private String standing() {
+    return masters.first().health() + ", the last failed write: " + masters.ledger().lastFailure();
+  }
+}

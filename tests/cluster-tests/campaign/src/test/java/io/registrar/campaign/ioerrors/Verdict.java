@@ -1,0 +1,42 @@
+package io.registrar.campaign.ioerrors;
+
+/**
+ * What became of a case.
+ *
+ * @param violations how it broke the rule; empty if it did not
+ */
+record Verdict(Case tried, Outcome outcome, String violations) {
+  /** What the master did after the fault. */
+  enum Outcome {
+    /** The call was not made in this life. */
+    NOT_REACHED,
+    WORKS,
+    ENDED,
+    /** The fault struck while it closed. */
+    CLOSED,
+    STUCK
+  }
+
+  static Verdict parse(String line) {
+    String[] parts = line.split("[|]", 3);
+    return new Verdict(Case.parse(parts[0]), Outcome.valueOf(parts[1]), parts[2]);
+  }
+
+  String line() {
+    return tried + "|" + outcome + "|" + violations.replace('\n', ' ');
+  }
+
+  boolean breaksTheRule() {
+    return !violations.isEmpty();
+  }
+
+  @Override
+  public String toString() {
+    return outcome
+        + ": "
+        + violations
+        + "\n  To replay it: bin/test cluster-tests/campaign IoErrorsTest -Dio.case='"
+        + tried
+        + "'";
+  }
+}
