@@ -179,8 +179,9 @@ int msync(void *address, size_t length, int flags) {
   return path && fails("fsync", CWD, path) ? -1 : 0;
 }
 
-/* As in Linux, a failed close still releases the descriptor. */
+/* As in Linux, a close fails only to report a failed write, and still releases the descriptor. */
 int close(int fd) {
-  int error = fails("close", fd, NULL), result = syscall(SYS_close, fd);
+  int error = (fcntl(fd, F_GETFL) & O_ACCMODE) == O_RDONLY ? 0 : fails("close", fd, NULL);
+  int result = syscall(SYS_close, fd);
   return error ? (errno = error, -1) : result;
 }

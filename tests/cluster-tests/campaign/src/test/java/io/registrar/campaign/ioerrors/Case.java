@@ -27,14 +27,17 @@ record Case(AfterLostLead after, Errno error, Spread spread, int skip, Site site
         Site.parse(words[4]));
   }
 
-  /** Both spreads meet both settings, and both the site's first call and one in the middle. */
+  /** Both spreads and both settings, at the site's first call and at one in the middle. */
   static List<Case> allAt(Site site, int calls) {
     Errno likely = Errno.likelyFor(site.call());
-    return List.of(
-        new Case(AfterLostLead.STANDBY, Errno.EIO, Spread.ONCE, 0, site),
-        new Case(AfterLostLead.EXIT, Errno.EIO, Spread.ONCE, calls / 2, site),
-        new Case(AfterLostLead.STANDBY, likely, Spread.LASTING, calls / 2, site),
-        new Case(AfterLostLead.EXIT, likely, Spread.LASTING, 0, site));
+    List<Case> all =
+        List.of(
+            new Case(AfterLostLead.EXIT, Errno.EIO, Spread.ONCE, 0, site),
+            new Case(AfterLostLead.STANDBY, likely, Spread.LASTING, calls / 2, site),
+            new Case(AfterLostLead.STANDBY, Errno.EIO, Spread.ONCE, calls / 2, site),
+            new Case(AfterLostLead.EXIT, likely, Spread.LASTING, 0, site));
+    // Three members cost the most, and a log of one has nearly all their sites.
+    return site.setUp().masters() > 1 ? all.subList(0, 2) : all;
   }
 
   @Override

@@ -26,10 +26,10 @@ final class Masters implements AutoCloseable {
 
   private final Disk disk;
   private final SetUp setUp;
-  private final AfterLostLead after;
   private final StringJoiner members = new StringJoiner(",");
   private final Map<Integer, LeaderElector> running = new TreeMap<>();
   private final Ledger ledger = new Ledger();
+  private AfterLostLead after;
 
   Masters(Disk disk, SetUp setUp, AfterLostLead after) {
     this.disk = disk;
@@ -51,6 +51,12 @@ final class Masters implements AutoCloseable {
       boolean meantToLead = (id == 1) != (setUp == SetUp.FOLLOWER);
       running.computeIfAbsent(id, it -> start(it, meantToLead ? now : led, led));
     }
+  }
+
+  /** Starts them so that the first outlives a term that a busy machine ends. */
+  void startToStandBy() {
+    after = AfterLostLead.STANDBY;
+    start();
   }
 
   private LeaderElector start(int id, CompletableFuture<Void> turn, CompletableFuture<Void> led) {

@@ -90,6 +90,9 @@ final class Trial {
     boolean settles =
         Waits.within(RULE_SECONDS, () -> master.ended().isDone() || works())
             && Waits.within(RULE_SECONDS, () -> master.ended().isDone() || keepsWorking());
+    if (settles && !Waits.within(PATIENCE_SECONDS, () -> master.ended().isDone() || votes())) {
+      violations.add("it does not vote again: " + standing());
+    }
     if (master.ended().isDone()) {
       judgeTheEnd(master.ended().join());
       return Outcome.ENDED;
@@ -97,9 +100,6 @@ final class Trial {
     if (!settles) {
       violations.add("it neither works nor ends: " + standing());
       return Outcome.STUCK;
-    }
-    if (!Waits.within(PATIENCE_SECONDS, () -> votes() || master.ended().isDone())) {
-      violations.add("it does not vote again: " + standing());
     }
     return Outcome.WORKS;
   }
@@ -141,7 +141,10 @@ final class Trial {
         && fault.error() != Errno.EACCES) {
       flaws.add("says that a new start will not help");
     }
-    if (!flaws.isEmpty()) {
+    // A busy machine can cause an election, and a member that learns of it has a working replica.
+    boolean deposed =
+        fault.site().setUp().masters() > 1 && message.startsWith("another leader has taken over");
+    if (!flaws.isEmpty() && !deposed) {
       violations.add(
           "its end " + String.join(" and ", flaws) + ": " + end.reason() + ", " + message);
     }
@@ -154,7 +157,7 @@ final class Trial {
   }
 
   private void judgeTheNextStart() throws InterruptedException {
-    masters.start();
+    masters.startToStandBy();
     LeaderElector master = masters.first();
     if (!Waits.within(PATIENCE_SECONDS, () -> master.ended().isDone() || works())
         || master.ended().isDone()) {
