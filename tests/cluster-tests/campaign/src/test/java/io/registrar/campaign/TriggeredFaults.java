@@ -51,9 +51,7 @@ final class TriggeredFaults {
     hasStandbys = engine.masters() > 1;
     random = new Random(seed);
     List<Moment> possible =
-        Stream.of(Moment.values())
-            .filter(it -> engine == Engine.LOG || !it.isOfSnapshot())
-            .toList();
+        Stream.of(Moment.values()).filter(it -> engine.isLog() || !it.isOfSnapshot()).toList();
     moments = new Deck<>(possible, random);
     // Elsewhere one machine stores the records, and a majority is the same as all.
     boolean replicated = engine == Engine.LOG || engine == Engine.ZOOKEEPER;

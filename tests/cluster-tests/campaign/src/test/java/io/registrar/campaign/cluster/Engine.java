@@ -12,6 +12,8 @@ import java.util.List;
 /** The storages that the campaign runs on, each with its default settings. */
 public enum Engine {
   LOG(3, 100),
+  /** The default storage, which has no election. */
+  LOG_OF_ONE(1, 600),
   POSTGRESQL(3, 1200),
   MARIADB(3, 1200),
   MYSQL(3, 600),
@@ -29,6 +31,10 @@ public enum Engine {
 
   public int masters() {
     return masters;
+  }
+
+  public boolean isLog() {
+    return this == LOG || this == LOG_OF_ONE;
   }
 
   /** The servers are on the masters' own address, so their clocks do not count. */
@@ -49,6 +55,13 @@ public enum Engine {
   Site site(Path home, List<Master> masters) throws IOException, SQLException {
     return switch (this) {
       case LOG -> new LogSite(masters);
+      case LOG_OF_ONE ->
+          new Site() {
+            @Override
+            public List<String> settings(Master master, String registry, List<Master> members) {
+              return List.of("registry=replicated_log");
+            }
+          };
       case POSTGRESQL -> new SqlSite(home, masters, PostgresServer.startNew());
       case MARIADB, MYSQL ->
           new SqlSite(home, masters, MySqlServer.startNew(MySqlServer.Flavour.valueOf(name())));
