@@ -13,15 +13,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lists the sites at which masters touch their files, and fails each. */
 @Tag("long")
 class AllIoErrorsTest {
   @Test
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void aFailedCallLosesNothingAndTheMasterComesBack(@TempDir Path directory) throws IOException {
     Bench bench = new Bench(directory);
     Map<Site, Integer> sites = withoutRepeats(bench.survey(setUps()));
