@@ -37,7 +37,7 @@ public final class Causes {
   public static String describe(Throwable failure) {
     String message = Objects.requireNonNullElse(failure.getMessage(), name(failure)).strip();
     Throwable root = find(failure, Throwable.class).orElse(failure);
-    String detail = Objects.requireNonNullElse(root.getMessage(), "").strip();
+    String detail = root.getMessage() == null ? "" : message(root).strip();
     // The message of an UnknownHostException is only the host's name.
     boolean said = !detail.isEmpty() && !(root instanceof UnknownHostException);
     if (message.contains(name(root)) || (said && message.contains(detail))) {

@@ -1,11 +1,13 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.Causes;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -70,6 +72,12 @@ final class LogLeadership implements Leadership {
       }
     } while (!deadline.hasPassed());
     return false;
+  }
+
+  @Override
+  public Optional<String> whyLost() {
+    return Optional.ofNullable(log.status().failure())
+        .map(failure -> "its replica has failed (" + Causes.message(failure) + ")");
   }
 
   @Override

@@ -83,6 +83,17 @@ class DeletedFilesTest {
   }
 
   @Test
+  void aLeaderWhoseReplicaHasFailedSaysWhyItsLeaseWasLost() throws Exception {
+    var options = Map.of("log_members", new Ports().members(1), "log_replica_id", "1");
+    var builder = LeaderElector.on("replicated_log", work, options);
+    masters.add(builder.afterLostLead(AfterLostLead.EXIT).start());
+    masters.get(0).awaitLead(LONG);
+    failReplica(work);
+    LeaderEnd end = masters.get(0).ended().get(LONG.toSeconds(), TimeUnit.SECONDS);
+    assertThat(end.explanation()).contains("names another owner");
+  }
+
+  @Test
   void aLogOfOneThatHasFailedKeepsItsCopyAndOpensNothing() throws Exception {
     LeaderElector master = soleMember();
     long version = master.awaitLead(LONG).registry().version();
