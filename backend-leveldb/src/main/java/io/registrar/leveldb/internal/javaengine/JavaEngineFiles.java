@@ -1,5 +1,6 @@
 package io.registrar.leveldb.internal.javaengine;
 
+import io.registrar.disk.internal.Presence;
 import java.io.Closeable;
 import java.io.File;
 import java.io.FileInputStream;
@@ -7,8 +8,8 @@ import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,13 @@ final class JavaEngineFiles {
   private static File unlessFoundingAgain(File file) throws FileNotFoundException {
     if (file.getName().equals("MANIFEST-000001")) {
       Path current = file.toPath().resolveSibling("CURRENT");
-      if (!Files.notExists(current)) {
+      boolean exists;
+      try {
+        exists = Presence.exists(current);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      if (exists) {
         throw new FileNotFoundException(current + " could not be examined");
       }
     }

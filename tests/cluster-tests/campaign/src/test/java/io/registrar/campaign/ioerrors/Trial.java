@@ -28,6 +28,10 @@ final class Trial {
   private static final Pattern REPAIR_OF_FILES =
       Pattern.compile("\\baside\\b|a backup|empty directory|--salvage|accept-loss");
 
+  /** LevelDB's engines drop the error of these calls, so the message can only name the call. */
+  private static final Pattern ERROR_HIDDEN =
+      Pattern.compile("CURRENT could not be examined|size could not be read|has failed to list");
+
   private final Case fault;
   private final Disk disk;
   private final Masters masters;
@@ -129,7 +133,7 @@ final class Trial {
     if (!message.contains(disk.directory().toString())) {
       flaws.add("names no file");
     }
-    if (!fault.error().isNamedIn(message)) {
+    if (!fault.error().isNamedIn(message) && !ERROR_HIDDEN.matcher(message).find()) {
       flaws.add("names no cause");
     }
     if (REPAIR_OF_FILES.matcher(message).find()) {
