@@ -232,7 +232,11 @@ class RegistrarFailureTest {
       queued.add(admit("a" + i));
     }
     assertThat(registrar.queued()).isEqualTo(3);
-    assertThat(failure(admit("a4"))).isInstanceOf(BusyException.class);
+    try (CapturedLog log = new CapturedLog("io.registrar.internal.commit.CommitPath")) {
+      assertThat(failure(admit("a4"))).isInstanceOf(BusyException.class);
+      assertThat(failure(admit("a5"))).isInstanceOf(BusyException.class);
+      assertThat(log.lines()).singleElement().asString().startsWith("WARN").contains("is full");
+    }
     gate.open.countDown();
     assertThat(inFlight.get(10, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class);
     for (CompletableFuture<Outcome<Agent>> one : queued) {

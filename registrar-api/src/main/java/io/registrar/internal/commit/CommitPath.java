@@ -16,17 +16,24 @@ import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.record.Registry;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The way in to the writer: puts its parts together, and queues submissions for it, or fails them
  * if it is busy or has ended. Thread-safe.
  */
 public final class CommitPath {
+  private static final Logger LOG = LoggerFactory.getLogger(CommitPath.class);
+  private static final Duration WARNING_PAUSE = Duration.ofMinutes(5);
   private static final long SESSION_CLOSES_WITHIN_MILLIS = 10_000;
   private static final long WITNESS_ENDS_WITHIN_MILLIS = 5_000;
   private static final Duration LAST_SAVE_WITHIN = Duration.ofSeconds(2);
@@ -41,6 +48,8 @@ public final class CommitPath {
   private final WatchedSession session;
   private final CommitLoop loop;
   private final Thread writer;
+  private final AtomicReference<Deadline> nextQueueWarning =
+      new AtomicReference<>(Deadline.after(Duration.ZERO));
   private volatile boolean closing;
 
   /** Starts the threads. The owner must then call {@link #onTimer} until the end is delivered. */
@@ -134,8 +143,22 @@ public final class CommitPath {
       int capacity = setup.options().queueCapacity();
       String why = "the registrar's queue is full with " + capacity + " operations";
       submission.promise().completeExceptionally(Exceptions.make().busy(why));
+      warnOfFullQueue(why);
     } else {
       refuseLate();
+    }
+  }
+
+  /** A caller that ignores its futures would lose operations unawares. */
+  private void warnOfFullQueue(String why) {
+    Deadline next = Objects.requireNonNull(nextQueueWarning.get());
+    if (next.hasPassed() && nextQueueWarning.compareAndSet(next, Deadline.after(WARNING_PAUSE))) {
+      LOG.warn(
+          "{}, so further ones fail with BusyException and are not applied; wait for outcomes before"
+              + " you submit more, or put many records in one operation. This is not repeated for {}"
+              + " minutes",
+          why,
+          WARNING_PAUSE.toMinutes());
     }
   }
 

@@ -130,6 +130,10 @@ public record Standing(
       case TERM_BEGUN -> anew(Phase.LEADING);
       case TERM_ENDING ->
           phase == Phase.LEADING ? in(Phase.STEPPING_DOWN).with(Kind.TERM_ENDING.of("")) : this;
+      case TERM_LOST ->
+          phase == Phase.LEADING || phase == Phase.STEPPING_DOWN
+              ? afterStep(Step.TERM_ENDING).with(Kind.TERM_LOST.of(""))
+              : this;
     };
   }
 

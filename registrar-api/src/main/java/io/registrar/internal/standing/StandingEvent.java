@@ -21,7 +21,9 @@ public sealed interface StandingEvent {
     /** It is elected, or needs no election, and recovers the registry. */
     TAKEOVER_BEGUN,
     TERM_BEGUN,
-    TERM_ENDING
+    TERM_ENDING,
+    /** The storage has failed, or the lease was lost and not released. */
+    TERM_LOST
   }
 
   record StorageOpened(boolean hasMembers) implements StandingEvent {}

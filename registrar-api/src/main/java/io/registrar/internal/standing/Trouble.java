@@ -37,6 +37,8 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
         "an operation has not returned for more than %s, and no write or current read is answered"
             + " until it does; the log shows where it is stuck"),
     TERM_ENDING("its term is ending"),
+    /** Unlike in a handover, another master may already commit. */
+    TERM_LOST("its term is ending", Effect.STALLS_COPY),
     CALLBACK_BLOCKED(
         "a callback on an outcome's future has blocked the thread registrar-outcomes for more than"
             + " %s, and later callers get no answer until it returns; register callbacks that may"

@@ -22,6 +22,7 @@ class ReadTroublesTest {
     assertThat(Stream.of(Kind.values()).filter(it -> standby(it).againstFollowing().isPresent()))
         .containsExactlyInAnyOrder(
             Kind.ENDED,
+            Kind.TERM_LOST,
             Kind.MOVED,
             Kind.REGISTRY_REFUSED,
             Kind.UNREADABLE,

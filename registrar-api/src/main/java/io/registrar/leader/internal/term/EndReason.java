@@ -209,6 +209,15 @@ public record EndReason(
     return new EndReason(Reason.RESIGNED, explanation, Remedy.FOLLOW_MOVE, cause);
   }
 
+  /** Whether the storage has failed, or has fenced this master. A move is neither. */
+  boolean isOfStorage() {
+    return switch (reason) {
+      case LOST_LEAD, OUTCOME_UNKNOWN -> true;
+      case STORAGE_FAILED -> !end(AfterLostLead.EXIT).hasMoved();
+      default -> false;
+    };
+  }
+
   public boolean leavesStorageReadable() {
     return remedy == Remedy.NONE || remedy == Remedy.TRY_AGAIN;
   }

@@ -172,7 +172,7 @@ public final class LeaseKeeper {
     return held;
   }
 
-  private synchronized boolean isReleased() {
+  synchronized boolean isReleased() {
     return released;
   }
 

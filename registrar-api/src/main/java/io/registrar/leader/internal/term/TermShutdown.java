@@ -103,6 +103,11 @@ final class TermShutdown {
     reporter.accept(StandingEvent.Step.TERM_ENDING);
   }
 
+  /** Tells watches that they may miss another master's commits. It can come in any step. */
+  void markLost() {
+    reporter.accept(StandingEvent.Step.TERM_LOST);
+  }
+
   /** Step 2. Returns whether this was the first reason. */
   boolean begin(EndReason why) {
     boolean first;
