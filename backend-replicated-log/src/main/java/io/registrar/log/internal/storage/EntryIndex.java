@@ -36,11 +36,21 @@ final class EntryIndex {
       }
     } else if (durable instanceof DurableRecord.Installed) {
       log = staged;
-      staged = new Locations();
-      staging = Optional.empty();
+      endStaging();
     } else if (durable instanceof DurableRecord.Truncated it) {
-      log.dropBelow(it.footing().base().begin().value());
+      Position begin = it.footing().base().begin();
+      log.dropBelow(begin.value());
+      // No record says that a snapshot was dropped, but a log that begins here has overtaken it.
+      // An earlier begin proves nothing: every checkpoint repeats it, even during a fetch.
+      if (staging.filter(fetched -> !fetched.base().begin().isAfter(begin)).isPresent()) {
+        endStaging();
+      }
     }
+  }
+
+  private void endStaging() {
+    staged = new Locations();
+    staging = Optional.empty();
   }
 
   synchronized void dropBelow(Position begin) {

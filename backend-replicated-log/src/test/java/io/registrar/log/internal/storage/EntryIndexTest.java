@@ -34,6 +34,18 @@ class EntryIndexTest {
   }
 
   @Test
+  void anUnfinishedSnapshotIsNeededUntilTheLogIsTruncatedAtItsBegin() {
+    note(1, new DurableRecord.Staging(SampleRecords.footing(20)));
+    note(1, staged(20));
+    note(2, new DurableRecord.Truncated(SampleRecords.footing(19)));
+    note(2, SampleRecords.learned(20, 1));
+    assertThat(index.firstSegment()).hasValue(1);
+
+    note(3, new DurableRecord.Truncated(SampleRecords.footing(20)));
+    assertThat(index.firstSegment()).hasValue(2);
+  }
+
+  @Test
   void aTruncationKeepsItsFirstPositionAndTheOldestSegmentOfAny() {
     note(1, SampleRecords.learned(1, 1));
     note(2, SampleRecords.learned(2, 1));
