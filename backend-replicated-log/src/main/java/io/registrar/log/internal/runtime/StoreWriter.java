@@ -72,10 +72,13 @@ final class StoreWriter {
   private Optional<Membership> saved = Optional.empty();
 
   /**
-   * Whether a job that truncated the store was collected since the last {@link #takeTruncation};
-   * true at first.
+   * Whether a job that truncated the store or began a segment was collected since the last {@link
+   * #takeTruncation}; true at first.
    */
   private boolean truncated = true;
+
+  /** Whether the running job has begun a segment. Read only once that job has ended. */
+  private boolean rolled;
 
   /** What {@link RecordStore#progress} returned at the last {@link #takeProgress}. */
   private int progress;
@@ -175,7 +178,7 @@ final class StoreWriter {
       directory.requireMayVote();
     }
     if (!work.records().isEmpty()) {
-      store.append(work.records(), work::checkpoint);
+      store.append(work.records(), () -> roll(work));
     }
     if (work.needsSync()) {
       long began = System.nanoTime();
@@ -194,6 +197,12 @@ final class StoreWriter {
     }
     metrics.disk().end(System.nanoTime());
     return work;
+  }
+
+  /** The store asks for the checkpoint exactly when it begins a segment. */
+  private List<DurableRecord> roll(Work work) {
+    rolled = true;
+    return work.checkpoint();
   }
 
   /** Only a vote for a commit counts. An only voter goes on, so that its records can be read. */
@@ -257,7 +266,8 @@ final class StoreWriter {
     running = null;
     Work done = outcome(job);
     synced = done.sequence();
-    truncated = truncated || done.truncation() != null;
+    truncated = truncated || rolled || done.truncation() != null;
+    rolled = false;
     if (done.ensemble() != null) {
       saved = Optional.of(done.ensemble().membership());
     }

@@ -96,7 +96,8 @@ public interface RecordStore extends AutoCloseable {
 
   /**
    * Deletes the oldest obsolete file, which takes time. Only a write that begins a new file waits
-   * for it, and so do {@link #setAside} and {@link #close}.
+   * for it, and so do {@link #setAside} and {@link #close}. Files become obsolete in {@link
+   * #truncate}, and in an {@link #append} that begins a new one.
    *
    * @return false if there was none
    * @throws IOException if the store has failed permanently

@@ -67,9 +67,8 @@ final class Segments implements AutoCloseable {
             directory, recovery.segments.lastEntry().getValue(), sizes, tail.end());
     segments.current = last;
     // An earlier truncation may have left obsolete segments to delete.
-    long lastNumber = recovery.segments.lastKey();
-    segments.range.keepFrom(Math.min(lastNumber, recovery.index.firstSegment().orElse(lastNumber)));
-    segments.range.endsWith(lastNumber);
+    segments.markObsolete(last);
+    segments.range.endsWith(last.header().number());
     segments.nextSequence = tail.nextSequence();
     segments.syncedThrough = tail.nextSequence() - 1;
     try {
@@ -151,6 +150,8 @@ final class Segments implements AutoCloseable {
       full.end(following);
     }
     allSynced();
+    // A replica that fetches one snapshot after another may never truncate.
+    markObsolete(current);
   }
 
   void sync() throws IOException {
@@ -183,7 +184,11 @@ final class Segments implements AutoCloseable {
     // Unsynced records may supersede the contents of the segments to be deleted.
     sync();
     index.dropBelow(begin);
-    long last = current.header().number();
+    markObsolete(current);
+  }
+
+  private void markObsolete(SegmentWriter active) {
+    long last = active.header().number();
     range.keepFrom(Math.min(last, index.firstSegment().orElse(last)));
   }
 

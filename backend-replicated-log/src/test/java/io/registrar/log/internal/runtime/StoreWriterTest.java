@@ -3,9 +3,13 @@ package io.registrar.log.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.model.ProposalTag;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.transport.NoPeers;
+import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 import java.io.IOException;
@@ -16,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The last writes of a replica that is being closed. */
+/** What a replica learns from its writes, above all from the last ones before it is closed. */
 class StoreWriterTest implements WatchedStore.Watch {
   private static final MemberId SELF = new MemberId(1);
   private static final List<DurableRecord> RECORDS =
@@ -65,6 +69,26 @@ class StoreWriterTest implements WatchedStore.Watch {
     broken = true;
     writer.takeJob().orElseThrow().run();
     assertThatIOException().isThrownBy(writer::close);
+  }
+
+  @Test
+  void aNewSegmentAsksForADeletionWithoutAnyTruncation() throws IOException {
+    assertThat(writer.takeTruncation()).isTrue();
+    writer.finish();
+    assertThat(writer.takeTruncation()).isFalse();
+
+    Content large = new Content.Append(1, 0, 1, Bytes.of(new byte[1 << 20]));
+    Entry entry = new Entry(new ProposalTag(1, 1), large);
+    // Each entry supersedes the one before it.
+    for (int job = 2; job < 40 && !store.deleteObsoleteSegment(); job++) {
+      writer.add(List.of(new DurableRecord.Learned(new Position(1), entry)), job);
+      writer.finish();
+    }
+    assertThat(writer.takeTruncation()).isTrue();
+
+    writer.add(RECORDS, 40);
+    writer.finish();
+    assertThat(writer.takeTruncation()).isFalse();
   }
 
   @Override
