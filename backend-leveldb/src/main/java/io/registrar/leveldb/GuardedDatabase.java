@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.internal.Causes;
+import io.registrar.leveldb.internal.javaengine.JavaEngineLoader;
 import io.registrar.spi.ClosedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,6 +49,11 @@ final class GuardedDatabase implements AutoCloseable {
     this.directory = directory;
     this.database = database;
     this.calls = new EngineCalls(database);
+  }
+
+  /** By its package, because the engine's classes have a loader of their own. */
+  boolean isJavaEngine() {
+    return database.getClass().getPackageName().equals(JavaEngineLoader.class.getPackageName());
   }
 
   /** Collects the changes of one write. */

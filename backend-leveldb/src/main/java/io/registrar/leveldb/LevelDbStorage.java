@@ -49,10 +49,12 @@ public final class LevelDbStorage implements Storage {
   private final Path directory;
   private final OpenedDirectory opened;
   private final OpenStore store;
+  private final FirstBytesWatch firstBytes;
   private final ReentrantLock writeLock = new ReentrantLock();
   private volatile HeadEntry head;
   private volatile boolean closed;
   private volatile boolean deleted;
+  private volatile Optional<Path> emptied = Optional.empty();
 
   private LevelDbStorage(
       RootDirectory root, Path directory, OpenedDirectory opened, StoreOpener opening) {
@@ -60,6 +62,7 @@ public final class LevelDbStorage implements Storage {
     this.directory = directory;
     this.opened = opened;
     this.store = opening.store();
+    this.firstBytes = new FirstBytesWatch(directory, opened);
     this.head = opening.head();
   }
 
@@ -224,7 +227,18 @@ public final class LevelDbStorage implements Storage {
   @Override
   public Optional<Path> deletedFile() {
     store.checkLock(); // an idle leader would otherwise go on serving old records
-    return opened.another().or(this::deletedCurrent);
+    return opened.another().or(this::deletedCurrent).or(this::emptiedFile);
+  }
+
+  private Optional<Path> emptiedFile() {
+    if (emptied.isEmpty() && !closed && store.hasJavaEngine()) {
+      firstBytes
+          .emptied(store.idleAfterWrite())
+          // The files may be those of a later opening, or of a process that has taken the lock.
+          .filter(any -> !closed && store.checkLock().isEmpty())
+          .ifPresent(contents -> emptied = Optional.of(contents));
+    }
+    return emptied;
   }
 
   private Optional<Path> deletedCurrent() {

@@ -48,8 +48,8 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
     LATE_RUN("%s; the log shows where it is stuck"),
     CALL_BLOCKED("%s; the log shows where it is stuck", Effect.SPOILS_TAKEOVER),
     FILE_DELETED(
-        "its storage's file %s has been deleted, so this master's own data will be gone at its next"
-            + " start; see 'Deleted files' in the runbook",
+        "its storage's file %s, so this master's own data will be gone at its next start;"
+            + " see 'Deleted files' in the runbook",
         Effect.SPOILS_TAKEOVER),
 
     // A standby finds these in the registry.

@@ -35,6 +35,7 @@ final class Segments implements AutoCloseable {
   private final SegmentSizes sizes;
   private final EntryIndex index;
   private final SegmentRange range;
+  private final HeaderWatch headers;
   private final AtomicInteger progress = new AtomicInteger();
   private @Nullable SegmentWriter current;
   private long nextSequence = 1;
@@ -43,6 +44,7 @@ final class Segments implements AutoCloseable {
   private Segments(
       Directory directory, MemberId member, SegmentSizes sizes, EntryIndex index, long first) {
     this.range = new SegmentRange(directory, first);
+    this.headers = new HeaderWatch(directory);
     this.directory = directory;
     this.member = member;
     this.sizes = sizes;
@@ -66,6 +68,7 @@ final class Segments implements AutoCloseable {
         SegmentWriter.resume(
             directory, recovery.segments.lastEntry().getValue(), sizes, tail.end());
     segments.current = last;
+    recovery.segments.values().forEach(segments.headers::add);
     // An earlier truncation may have left obsolete segments to delete.
     segments.markObsolete(last);
     segments.range.endsWith(last.header().number());
@@ -118,6 +121,7 @@ final class Segments implements AutoCloseable {
     try {
       write(writer, checkpoint);
       writer.publish(range);
+      headers.add(header);
       allSynced();
       return writer;
     } catch (IOException | RuntimeException e) {
@@ -173,7 +177,7 @@ final class Segments implements AutoCloseable {
 
   /** Thread-safe. */
   Optional<Path> deletedFile() {
-    return range.missing();
+    return range.missing().or(headers::emptied);
   }
 
   /** Marks as obsolete the segments that a log starting at {@code begin} does not need. */
@@ -189,7 +193,9 @@ final class Segments implements AutoCloseable {
 
   private void markObsolete(SegmentWriter active) {
     long last = active.header().number();
-    range.keepFrom(Math.min(last, index.firstSegment().orElse(last)));
+    long first = Math.min(last, index.firstSegment().orElse(last));
+    headers.keepFrom(first);
+    range.keepFrom(first);
   }
 
   /** See {@link RecordStore#deleteObsoleteSegment}. */
@@ -206,6 +212,7 @@ final class Segments implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    headers.close();
     range.close();
     if (current != null) {
       current.close();

@@ -110,6 +110,23 @@ class DeletedFilesTest {
   }
 
   @Test
+  void aLogOfOneThatHasFailedWithAnEmptiedSegmentKeepsItsCopyAndOpensNothing() throws Exception {
+    LeaderElector master = soleMember();
+    long version = master.awaitLead(LONG).registry().version();
+    Path segment = work.resolve(SEGMENTS).resolve("segment-0000000001.log");
+    Files.write(segment, new byte[0]);
+    failReplica(work);
+    await().atMost(LONG).until(() -> master.registrar().isEmpty());
+    await()
+        .during(Duration.ofSeconds(3))
+        .atMost(LONG)
+        .until(() -> master.health().explanation().contains(segment + " has been emptied"));
+    assertThat(master.health().explanation()).contains("'Deleted files'");
+    assertThat(master.ended()).isNotDone();
+    assertThat(master.lastCopy().orElseThrow().registry().version()).isEqualTo(version);
+  }
+
+  @Test
   void aMasterThatHasMovedItsRegistryEnds() throws Exception {
     LeaderElector master = soleMember();
     Registrar registrar = master.awaitLead(LONG);
