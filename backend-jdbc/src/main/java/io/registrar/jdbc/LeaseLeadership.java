@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.Candidate;
@@ -67,10 +68,11 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   }
 
   void start(Consumer<JdbcStorage.Resource> onEnd) {
+    Runnable renewals = SurvivingTask.loop(this::renewUntilEnd);
     Daemons.start(
         "registrar-jdbc-lease-" + database.registry(),
         () -> {
-          renewUntilEnd();
+          renewals.run();
           onEnd.accept(this);
         });
   }

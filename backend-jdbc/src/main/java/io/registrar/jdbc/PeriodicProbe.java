@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.SurvivingTask;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +22,7 @@ final class PeriodicProbe {
    * @param probe the periodic task; returns the delay until its next run
    */
   PeriodicProbe(String name, Duration first, Supplier<Duration> probe) {
-    Daemons.start("registrar-jdbc-" + name, () -> run(first, probe));
+    Daemons.start("registrar-jdbc-" + name, SurvivingTask.loop(() -> run(first, probe)));
   }
 
   private void run(Duration first, Supplier<Duration> probe) {

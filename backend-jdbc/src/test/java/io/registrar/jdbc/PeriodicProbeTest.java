@@ -12,6 +12,24 @@ import org.junit.jupiter.api.Test;
 
 class PeriodicProbeTest {
   @Test
+  void aProbeRunsAgainAfterAnError() throws InterruptedException {
+    CountDownLatch runs = new CountDownLatch(2);
+    PeriodicProbe periodic =
+        new PeriodicProbe(
+            "test",
+            Duration.ZERO,
+            () -> {
+              runs.countDown();
+              throw new NoClassDefFoundError("a class of the driver");
+            });
+    try {
+      assertThat(runs.await(20, TimeUnit.SECONDS)).isTrue();
+    } finally {
+      periodic.end();
+    }
+  }
+
+  @Test
   void aProbeThatThrowsRunsAgainAndIsLoggedOnce() throws InterruptedException {
     CountDownLatch runs = new CountDownLatch(3);
     ByteArrayOutputStream log = new ByteArrayOutputStream();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.internal.CallGate;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -24,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.AsyncCallback.DataCallback;
@@ -137,7 +139,7 @@ final class EnsembleCheck {
 
   private void run() {
     skipped = listed.size() == 1 && addresses(listed.get(0)).size() <= 1;
-    boolean settled = skipped || askOwn();
+    boolean settled = skipped || surviving(this::askOwn).getAsBoolean();
     if (skipped) {
       decided.countDown();
       forgetMoved();
@@ -193,7 +195,7 @@ final class EnsembleCheck {
   }
 
   private void askAll(InetSocketAddress name) {
-    boolean settled = askOnce(name);
+    boolean settled = surviving(() -> askOnce(name)).getAsBoolean();
     if (unasked.decrementAndGet() == 0) {
       decided.countDown();
     }
@@ -307,7 +309,18 @@ final class EnsembleCheck {
     return questions.connection().spelling().of("zk");
   }
 
-  private void repeatUnless(boolean settled, BooleanSupplier question) {
+  /** A question that fails is not settled. */
+  private static BooleanSupplier surviving(BooleanSupplier question) {
+    AtomicBoolean settled = new AtomicBoolean();
+    Runnable ask = new SurvivingTask(() -> settled.set(question.getAsBoolean()));
+    return () -> {
+      ask.run();
+      return settled.get();
+    };
+  }
+
+  private void repeatUnless(boolean settled, BooleanSupplier unguarded) {
+    BooleanSupplier question = surviving(unguarded);
     boolean done = settled;
     for (int pause = 1; !done; pause = Math.min(2 * pause, LONGEST_PAUSE_SECONDS)) {
       done =

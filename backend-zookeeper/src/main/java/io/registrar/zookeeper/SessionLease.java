@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
@@ -101,14 +102,20 @@ final class SessionLease {
     Duration length = timeout.multipliedBy(OWN_PERCENT).dividedBy(100);
     value = Optional.of(LastRenewal.newValue(timeout));
     extend(Deadline.after(length)); // limits the wait for the grant, which replaces it
+    Runnable renewals = SurvivingTask.loop(() -> renewUntilEnd(node, length));
     Daemons.start(
         "registrar-zookeeper-lease",
         () -> {
-          do {
-            renew(node.get(), length);
-          } while (!Uninterruptibly.await(valid().atMost(pause()), ended::await) && !hasEnded());
+          renewals.run();
           release.run();
         });
+  }
+
+  private void renewUntilEnd(Supplier<String> node, Duration length) {
+    while (!hasEnded()) {
+      renew(node.get(), length);
+      Uninterruptibly.await(valid().atMost(pause()), ended::await);
+    }
   }
 
   /** Waits for the first renewal, before which nobody may lead; false if it did not come. */

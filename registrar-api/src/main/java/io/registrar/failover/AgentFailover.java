@@ -193,8 +193,7 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   private void repeat(Runnable task, Duration pause) {
-    timer.scheduleWithFixedDelay(
-        () -> guarded(task), pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+    timer.scheduleWithFixedDelay(task, pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Runs a task or listener callback, and logs any failure so that tracking continues. */

@@ -1,6 +1,7 @@
 package io.registrar.internal;
 
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +64,11 @@ public final class Daemons {
 
   /** A scheduler with one thread. A periodic task that throws is logged, and runs again. */
   public static ScheduledExecutorService scheduler(String name) {
-    return new SurvivingScheduler(name);
+    return scheduler(named(name));
+  }
+
+  /** As {@link #scheduler(String)}, for an owner that names the thread or sets policies. */
+  public static ScheduledThreadPoolExecutor scheduler(ThreadFactory thread) {
+    return new SurvivingScheduler(thread);
   }
 }

@@ -2,8 +2,8 @@ package io.registrar.internal;
 
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,55 +11,47 @@ import org.slf4j.LoggerFactory;
 final class SurvivingScheduler extends ScheduledThreadPoolExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(SurvivingScheduler.class);
 
-  /** Of failures in a row, one in this many is logged. */
-  private static final int REMINDER = 60;
+  SurvivingScheduler(ThreadFactory threads) {
+    super(1);
+    // A full heap can end the thread as it waits, and then defeat the JDK's one try to replace it.
+    Runnable replace = OutOfMemory.retrying(this::prestartCoreThread);
+    setThreadFactory(worker -> threads.newThread(() -> runBoth(worker, replace)));
+  }
 
-  SurvivingScheduler(String name) {
-    super(1, Daemons.named(name));
+  private static void runBoth(Runnable first, Runnable second) {
+    try {
+      first.run();
+    } finally {
+      second.run();
+    }
+  }
+
+  /** Also serves {@code execute}. The JDK would keep a failure in a future that nobody reads. */
+  @Override
+  public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+    return super.schedule(() -> runOnce(task), delay, unit);
+  }
+
+  private void runOnce(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException | Error e) {
+      if (!isShutdown()) {
+        LOG.error("a task of {} has failed", Thread.currentThread().getName(), e);
+      }
+      throw e;
+    }
   }
 
   @Override
   public ScheduledFuture<?> scheduleWithFixedDelay(
       Runnable task, long first, long delay, TimeUnit unit) {
-    return super.scheduleWithFixedDelay(new Surviving(task), first, delay, unit);
+    return super.scheduleWithFixedDelay(new SurvivingTask(task), first, delay, unit);
   }
 
   @Override
   public ScheduledFuture<?> scheduleAtFixedRate(
       Runnable task, long first, long period, TimeUnit unit) {
-    return super.scheduleAtFixedRate(new Surviving(task), first, period, unit);
-  }
-
-  private static final class Surviving implements Runnable {
-    private final Runnable task;
-    private final Runnable log = OutOfMemory.retrying(this::logFailure);
-    private @Nullable Throwable failure;
-    private long inARow;
-
-    Surviving(Runnable task) {
-      this.task = task;
-    }
-
-    @Override
-    public void run() {
-      try {
-        task.run();
-        inARow = 0;
-      } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
-        if (inARow++ % REMINDER == 0) {
-          failure = e;
-          log.run();
-        }
-      }
-    }
-
-    private void logFailure() {
-      LOG.error(
-          "a periodic task of {} has failed, and will run again (failures in a row: {})",
-          Thread.currentThread().getName(),
-          inARow,
-          failure);
-      failure = null;
-    }
+    return super.scheduleAtFixedRate(new SurvivingTask(task), first, period, unit);
   }
 }

@@ -49,7 +49,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
     this.last = fingerprint;
     this.current = reader.read();
     WeakReference<WatchedFiles<T>> self = new WeakReference<>(this);
-    poller = Daemons.unstarted("file-watcher", () -> watch(self));
+    poller = Daemons.unstarted("file-watcher", SurvivingTask.loop(() -> watch(self)));
     if (files.stream().anyMatch(file -> Files.exists(file) && !Files.isRegularFile(file))) {
       LOG.warn("{} will not be reloaded: a pipe can be read only once", files);
     } else {
@@ -76,13 +76,11 @@ public final class WatchedFiles<T> implements AutoCloseable {
   }
 
   private static void watch(WeakReference<? extends WatchedFiles<?>> watched) {
-    Runnable poll =
-        OutOfMemory.retrying(
-            () -> Optional.ofNullable(watched.get()).ifPresent(files -> files.poll(false)));
+
     try {
       while (!watched.refersTo(null)) {
         Thread.sleep(POLL_MILLIS);
-        poll.run();
+        Optional.ofNullable(watched.get()).ifPresent(files -> files.poll(false));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // closed

@@ -5,6 +5,7 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import java.io.IOException;
@@ -41,7 +42,10 @@ public final class ScheduledBackups implements AutoCloseable {
   private final Registrar registrar;
   private final BackupOptions options;
   private final Clock clock;
+  private Duration next = Duration.ZERO; // confined to the timer
   private final ScheduledExecutorService timer = Daemons.scheduler("registrar-backups");
+
+  private final Runnable scheduleNext = OutOfMemory.retrying(() -> schedule(this.next));
 
   private ScheduledBackups(Registrar registrar, BackupOptions options, Clock clock) {
     this.registrar = registrar;
@@ -78,19 +82,18 @@ public final class ScheduledBackups implements AutoCloseable {
   }
 
   private void run() {
-    Duration next =
-        RETRY_DELAY.compareTo(options.interval()) < 0 ? RETRY_DELAY : options.interval();
+    next = RETRY_DELAY.compareTo(options.interval()) < 0 ? RETRY_DELAY : options.interval();
     try {
       backUp();
       next = untilDue();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (IOException | StorageException | RegistrarException | RuntimeException e) {
+    } catch (IOException | StorageException | RegistrarException | RuntimeException | Error e) {
       if (!timer.isShutdown()) {
         LOG.error("the backup in {} failed; retrying in {}", options.directory(), next, e);
       }
     } finally {
-      schedule(next);
+      scheduleNext.run();
     }
   }
 

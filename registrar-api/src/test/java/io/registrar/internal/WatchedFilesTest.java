@@ -21,6 +21,24 @@ class WatchedFilesTest {
 
   @Test
   @Tag("slow")
+  void reloadingGoesOnAfterAnError() throws Exception {
+    Path file = Files.writeString(directory.resolve("credentials"), "old");
+    AtomicInteger reads = new AtomicInteger();
+    WatchedFiles.Reader<String> reader =
+        () -> {
+          if (reads.incrementAndGet() == 2) {
+            throw new StackOverflowError();
+          }
+          return Files.readString(file);
+        };
+    try (WatchedFiles<String> watched = new WatchedFiles<>(List.of(file), reader)) {
+      Files.writeString(file, "newer");
+      await().atMost(Duration.ofSeconds(20)).until(watched::current, "newer"::equals);
+    }
+  }
+
+  @Test
+  @Tag("slow")
   void aSwappedLinkIsReadThoughNobodyAsksAndAHungDiskHoldsUpNobody() throws Exception {
     Path file = directory.resolve("credentials");
     Files.createSymbolicLink(file, Files.writeString(directory.resolve("1"), "old"));

@@ -2,6 +2,7 @@ package io.registrar.jdbc.internal;
 
 import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,7 +27,7 @@ public final class Watchdog implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer;
 
   public Watchdog(String name) {
-    timer = new ScheduledThreadPoolExecutor(1, Daemons.named("registrar-jdbc-watchdog-" + name));
+    timer = Daemons.scheduler(Daemons.named("registrar-jdbc-watchdog-" + name));
     timer.setRemoveOnCancelPolicy(true);
   }
 
@@ -37,7 +38,7 @@ public final class Watchdog implements AutoCloseable {
    */
   public Guard guard(Connection connection, Deadline deadline) throws SQLException {
     AtomicBoolean decided = new AtomicBoolean();
-    Guard planned = after(deadline, () -> abortAsync(connection, decided));
+    Guard planned = after(deadline, OutOfMemory.retrying(() -> abortAsync(connection, decided)));
     return () -> {
       planned.close();
       // A late abort thread must not hit the connection's next user.

@@ -1,6 +1,7 @@
 package io.registrar.log.registry;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Candidate;
@@ -66,7 +67,9 @@ final class LeaderAnnouncer implements AutoCloseable {
       resigned = false;
       changed.signalAll();
       if (thread == null && !closed) {
-        thread = Daemons.unstarted("log-leader-announcer", this::announceWhileLeading);
+        thread =
+            Daemons.unstarted(
+                "log-leader-announcer", SurvivingTask.loop(this::announceWhileLeading));
         thread.start();
       }
     } finally {
@@ -113,10 +116,11 @@ final class LeaderAnnouncer implements AutoCloseable {
         changed.awaitNanos(interval.toNanos());
         leader = own;
       }
+      thread = null;
     } catch (InterruptedException e) {
+      thread = null;
       Thread.currentThread().interrupt();
     } finally {
-      thread = null;
       lock.unlock();
     }
   }

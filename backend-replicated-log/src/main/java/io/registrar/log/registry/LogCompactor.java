@@ -1,6 +1,8 @@
 package io.registrar.log.registry;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.PendingCall;
@@ -15,6 +17,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +41,9 @@ final class LogCompactor implements AutoCloseable {
    */
   private static final int CATCH_UP_FACTOR = 2;
 
+  /** After failures. Each attempt may add most of the state to the log. */
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
   private static final long POLL_MILLIS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -49,11 +55,12 @@ final class LogCompactor implements AutoCloseable {
   private final Thread thread;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile long epoch;
+  private volatile @Nullable Throwable failure;
 
   LogCompactor(LogMember log, RegistryStateMachine stateMachine) {
     this.log = log;
     this.stateMachine = stateMachine;
-    this.thread = Daemons.unstarted("log-snapshots", this::run);
+    this.thread = Daemons.unstarted("log-snapshots", SurvivingTask.loop(LONGEST_PAUSE, this::run));
     thread.start();
   }
 
@@ -65,17 +72,27 @@ final class LogCompactor implements AutoCloseable {
     epoch = newEpoch;
   }
 
+  /** Present from a failure until an attempt ends without one, or no snapshot is due. */
+  Optional<String> warning() {
+    return Optional.ofNullable(failure)
+        .map(why -> "the log grows, because its snapshot has failed: " + OutOfMemory.describe(why));
+  }
+
   private void run() {
     try {
       while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
         if (isDue()) {
           compact();
         }
+        failure = null;
       }
     } catch (InterruptedException e) {
       LOG.debug("the storage was closed during log compaction");
     } catch (ReplicaEndedException e) {
       LOG.debug("the log has ended", e);
+    } catch (RuntimeException | Error e) {
+      failure = e;
+      throw e;
     }
   }
 

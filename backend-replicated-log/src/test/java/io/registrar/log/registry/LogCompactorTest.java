@@ -19,7 +19,9 @@ import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
+import io.registrar.tck.fault.Deadline;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,28 @@ class LogCompactorTest {
   private final CompletableFuture<LogBase> cut = new CompletableFuture<>();
   private final CompletableFuture<Double> tailOverState = new CompletableFuture<>();
   private boolean laggard;
+  private volatile Runnable beforeCapture = () -> {};
+
+  @Test
+  void snapshotsGoOnAfterAnErrorAndWarnUntilThen() throws Exception {
+    leader.apply(new StateMachine.EpochBegun(EPOCH));
+    for (int i = 0; i < 10; i++) {
+      commit("rewritten", new byte[1_000_000]);
+    }
+    CompletableFuture<Optional<String>> warned = new CompletableFuture<>();
+    try (LogCompactor compactor = new LogCompactor(log(), leader)) {
+      beforeCapture =
+          () -> {
+            beforeCapture = () -> warned.complete(compactor.warning());
+            throw new OutOfMemoryError("Java heap space");
+          };
+      compactor.leads(EPOCH);
+      assertThat(cut).succeedsWithin(Duration.ofSeconds(20));
+      assertThat(warned.get().orElseThrow()).contains("snapshot has failed", "-Xmx");
+      Deadline.after(Duration.ofSeconds(20))
+          .await("the warning ends", () -> compactor.warning().isEmpty());
+    }
+  }
 
   @Test
   void aSnapshotHoldsEveryCommitBeforeItsPositionAndNoLaterOne() throws Exception {
@@ -109,6 +133,7 @@ class LogCompactorTest {
   private Object answer(String method, Object[] arguments) {
     switch (method) {
       case "captureState" -> {
+        beforeCapture.run();
         tailOverState.complete((double) leader.tailBytes() / leader.bytes());
         return Optional.of(((Function<LogBase, ?>) arguments[0]).apply(base()));
       }

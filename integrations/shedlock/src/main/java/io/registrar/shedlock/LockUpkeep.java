@@ -42,14 +42,7 @@ final class LockUpkeep implements Runnable {
 
   @Override
   public void run() {
-    try {
-      checkAll();
-    } catch (RuntimeException | Error e) { // the timer would never run this again
-      LOG.error("could not check the locks; trying again", e);
-    }
-  }
 
-  private void checkAll() {
     long began = countdown.now();
     Optional<Registrar> registrar = elector.registrar();
     desk.firstElection.check();

@@ -3,12 +3,10 @@ package io.registrar.shedlock;
 import io.registrar.leader.LeaderElector;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -29,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * @since 1.1.0
  */
 public final class RegistrarLockProvider implements ExtensibleLockProvider, AutoCloseable {
-  private static final long CHECK_MILLIS = 250;
+  private static final Logger LOG = LoggerFactory.getLogger(RegistrarLockProvider.class);
+  private static final Duration CHECK_EVERY = Duration.ofMillis(250);
 
   private static final Duration RUNS_END_WITHIN = Duration.ofSeconds(15);
 
@@ -42,11 +41,11 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider, Auto
   public RegistrarLockProvider(LeaderElector elector) {
     LockCountdown countdown = new LockCountdown(System::nanoTime);
     desk = new LockDesk(elector, countdown, LockDesk.ANSWER_WITHIN);
-    ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(RegistrarLockProvider::daemon);
-    timer.scheduleWithFixedDelay(
-        new LockUpkeep(elector, countdown, desk), 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
-    elector.ended().thenRun(timer::shutdown);
+    UpkeepThread upkeep =
+        new UpkeepThread(
+            "registrar-locks", CHECK_EVERY, LOG, new LockUpkeep(elector, countdown, desk));
+    upkeep.start();
+    elector.ended().thenRun(upkeep::close);
   }
 
   /**
@@ -82,14 +81,7 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider, Auto
   @Override
   public void close() {
     if (!desk.runs.close(RUNS_END_WITHIN)) {
-      LoggerFactory.getLogger(RegistrarLockProvider.class)
-          .warn("some runs still hold their locks, which may stay until lockAtMostFor");
+      LOG.warn("some runs still hold their locks, which may stay until lockAtMostFor");
     }
-  }
-
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "registrar-locks");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -87,7 +87,12 @@ public final class CachedValue<T> {
     FutureTask<Reading<T>> running =
         background.updateAndGet(last -> last == null || last.isDone() ? next : last);
     if (running == next) {
-      Daemons.start("registrar-refresh", next);
+      try {
+        Daemons.start("registrar-refresh", next);
+      } catch (Error e) { // or every later call would wait for this task
+        background.set(null);
+        throw e;
+      }
     }
     try {
       Objects.requireNonNull(running).get(wait.toNanos(), TimeUnit.NANOSECONDS);

@@ -88,10 +88,11 @@ public final class BackgroundFeed implements ChangeFeed {
     if (closed) {
       throw wasClosed();
     } else if (pending == null) {
-      pending = new FutureTask<>(fetch);
-      Thread fetcher = new Thread(pending, thread);
+      FutureTask<ChangeEvent> next = new FutureTask<>(fetch);
+      Thread fetcher = new Thread(next, thread);
       fetcher.setDaemon(true);
       fetcher.start();
+      pending = next; // only now: a fetch without a thread would be quiet for ever
     }
     return pending;
   }

@@ -5,6 +5,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,15 +40,37 @@ final class CellLeadership implements Leadership {
     return seat.awaitEnd(term, Deadline.after(timeout));
   }
 
+  /** Not by {@code SurvivingTask}, whose package depends on this one. */
   private void renewUntilEnd() {
     Duration leastPause = Duration.ZERO;
-    try {
-      while (!awaitEnd(leastPause) && !awaitEnd(seat.untilRenewal())) {
-        renew();
+    Throwable failure = null;
+    boolean logged = false;
+    while (true) {
+      try {
+        if (failure != null && !logged) {
+          logged = logs(failure);
+        }
+        if (awaitEnd(leastPause) || awaitEnd(seat.untilRenewal())) {
+          return;
+        }
         leastPause = seat.lease().dividedBy(20);
+        renew();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt(); // the term runs out by itself
+        return;
+      } catch (RuntimeException | Error e) {
+        failure = e;
+        LockSupport.parkNanos(RETRY.toNanos());
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the term runs out by itself
+    }
+  }
+
+  private boolean logs(Throwable failure) {
+    try {
+      LOG.error("A renewal of the lease at {} has failed; renewals go on", seat.place(), failure);
+      return true;
+    } catch (RuntimeException | Error heapStillFull) {
+      return false;
     }
   }
 

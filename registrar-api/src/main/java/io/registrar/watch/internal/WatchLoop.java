@@ -1,6 +1,7 @@
 package io.registrar.watch.internal;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.record.Records;
@@ -68,7 +69,7 @@ public final class WatchLoop<V> implements Watch {
       Receiver<V> listener,
       ForeignCalls calls) {
     WatchLoop<V> loop = new WatchLoop<>(latest, refresh, whyStale, selection, listener, calls);
-    Daemons.start("registrar-watch", loop::run);
+    Daemons.start("registrar-watch", SurvivingTask.loop(loop::run));
     return loop;
   }
 

@@ -96,8 +96,6 @@ public final class AccessHistory {
       LOG.debug("cannot record access changes now; will retry", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) { // would otherwise cancel the timer
-      LOG.error("cannot record access changes in the history", e);
     }
   }
 

@@ -17,12 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Samples metrics every ten seconds and keeps the last hour in memory, for plots. Thread-safe. */
 public final class LastHour {
-  private static final Logger LOG = LoggerFactory.getLogger(LastHour.class);
 
   /** The sampling interval. */
   public static final Duration STEP = Duration.ofSeconds(10);
@@ -81,13 +78,8 @@ public final class LastHour {
     return samples.all();
   }
 
-  /** An uncaught exception would cancel all later samples. */
   private void sample() {
-    try {
-      samples.add(measure(Instant.now().truncatedTo(ChronoUnit.SECONDS)));
-    } catch (RuntimeException e) {
-      LOG.warn("cannot take a sample for the plots of the last hour", e);
-    }
+    samples.add(measure(Instant.now().truncatedTo(ChronoUnit.SECONDS)));
   }
 
   private Sample measure(Instant at) {

@@ -1,7 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.SurvivingTask;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -21,30 +21,21 @@ final class PeriodicTasks {
   }
 
   void add(Runnable task) {
-    tasks.add(task);
+    tasks.add(new SurvivingTask(task));
   }
 
   void start() {
     Daemons.start(
-        "log-periodic-" + loop.status().member().id().value(), OutOfMemory.retrying(this::run));
+        "log-periodic-" + loop.status().member().id().value(), SurvivingTask.loop(this::run));
   }
 
   private void run() {
     try {
       while (!loop.awaitEnd(EVERY_NANOS)) {
-        tasks.forEach(PeriodicTasks::runOrLog);
+        tasks.forEach(Runnable::run);
       }
     } catch (InterruptedException e) {
       LOG.debug("the member's periodic tasks were interrupted", e);
-    }
-  }
-
-  /** A failing task must not end the thread. */
-  private static void runOrLog(Runnable task) {
-    try {
-      task.run();
-    } catch (RuntimeException e) {
-      LOG.error("internal error in a member's periodic task", e);
     }
   }
 }

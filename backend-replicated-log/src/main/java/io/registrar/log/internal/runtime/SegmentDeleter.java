@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
@@ -16,7 +17,7 @@ final class SegmentDeleter implements AutoCloseable {
   private final Mailbox replica;
   private final long delayMillis;
   private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(1, Daemons.named("log-segment-deleter"));
+      Daemons.scheduler(Daemons.named("log-segment-deleter"));
 
   SegmentDeleter(MemberId self, RecordStore store, Mailbox replica) {
     // All members truncate at the same entry, and a disk that frees a file is slow to sync.
@@ -28,7 +29,7 @@ final class SegmentDeleter implements AutoCloseable {
 
   /** Has every segment deleted that is obsolete now. Does not block. */
   void wake() {
-    thread.schedule(this::deleteAll, delayMillis, TimeUnit.MILLISECONDS);
+    thread.schedule(SurvivingTask.loop(this::deleteAll), delayMillis, TimeUnit.MILLISECONDS);
   }
 
   private void deleteAll() {

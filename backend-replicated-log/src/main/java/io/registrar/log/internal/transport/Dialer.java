@@ -1,6 +1,6 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
@@ -60,7 +60,7 @@ final class Dialer {
   }
 
   void start() {
-    if (!threads.start(OutOfMemory.retrying(this::dial))) {
+    if (!threads.start(SurvivingTask.loop(this::dial))) {
       ended("no thread can be started to dial it");
     }
   }
@@ -240,7 +240,7 @@ final class Dialer {
       wait = Duration.ofMillis((long) (Math.min(longest, doubled) * part));
     }
     try {
-      timer.schedule(this::start, wait.toMillis(), TimeUnit.MILLISECONDS);
+      timer.schedule(SurvivingTask.loop(this::start), wait.toMillis(), TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
       // The timer ends with the network, and dialing with it.
       failure = Optional.of("the network is closed");

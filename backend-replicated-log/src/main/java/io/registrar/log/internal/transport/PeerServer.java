@@ -1,7 +1,7 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.internal.Causes;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.internal.ThisMachine;
 import io.registrar.internal.ThrottledLog;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class PeerServer {
           e);
     }
     PeerServer server = new PeerServer(socket, limiter, handshake, threads);
-    if (!threads.start(OutOfMemory.retrying(server::accept))) {
+    if (!threads.start(SurvivingTask.loop(server::accept))) {
       socket.close();
       throw new IOException("no thread can be started to listen at " + options.listen());
     }

@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 public final class SocketLogClient implements LogClient {
   private final ConnectionThreads threads = new ConnectionThreads("log-client");
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(Daemons.numbered("log-client-timer"));
+      Daemons.scheduler(Daemons.numbered("log-client-timer"));
   private final Set<SocketResponse> answers = ConcurrentHashMap.newKeySet();
   private final Transport transport;
   private final Connector connector;

@@ -1,7 +1,6 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.ThisMachine;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.ClientHandler;
@@ -74,8 +73,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     this.self = self;
     String name = "log-net-m" + options.self().value();
     this.threads = new ConnectionThreads(name);
-    ScheduledThreadPoolExecutor beats =
-        new ScheduledThreadPoolExecutor(1, Daemons.numbered(name + "-timer"));
+    ScheduledThreadPoolExecutor beats = Daemons.scheduler(Daemons.numbered(name + "-timer"));
     beats.setRemoveOnCancelPolicy(true);
     this.timer = beats;
     this.limiter = new ConnectionLimiter(options.limits(), options.timing(), meter, timer);
@@ -143,9 +141,8 @@ public final class SocketPeerNetwork implements PeerNetwork {
           peerConnections.gossip();
         });
     long beat = Math.max(1, options.timing().pulse().toMillis() / 2);
-    timer.scheduleWithFixedDelay(
-        OutOfMemory.retrying(this::beatOrLog), beat, beat, TimeUnit.MILLISECONDS);
-    timer.scheduleWithFixedDelay(OutOfMemory.retrying(secured::recheck), 1, 1, TimeUnit.SECONDS);
+    timer.scheduleWithFixedDelay(this::beat, beat, beat, TimeUnit.MILLISECONDS);
+    timer.scheduleWithFixedDelay(secured::recheck, 1, 1, TimeUnit.SECONDS);
     newDialers.dialKnown();
   }
 
@@ -269,14 +266,6 @@ public final class SocketPeerNetwork implements PeerNetwork {
   }
 
   /** A failure must not cancel the periodic task: without keepalives all peers disconnect. */
-  private void beatOrLog() {
-    try {
-      beat();
-    } catch (RuntimeException e) {
-      LOG.error("Internal error in the periodic check of the log's connections", e);
-    }
-  }
-
   private void beat() {
     limiter.sweep();
     PeerConnections connected = connections;

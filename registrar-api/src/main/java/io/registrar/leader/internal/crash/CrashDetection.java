@@ -3,6 +3,7 @@ package io.registrar.leader.internal.crash;
 import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OwnNameAddress;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.internal.ThisMachine;
 import io.registrar.record.Records;
 import io.registrar.spi.Election;
@@ -72,11 +73,13 @@ public final class CrashDetection implements AutoCloseable {
     CrashMonitor monitor =
         new CrashMonitor(
             () -> copy.get().flatMap(PortRecord::ofLeader).filter(it -> !it.equals(own)), election);
+    Runnable rehearsal = new SurvivingTask(own::rehearse);
+    Runnable watch = SurvivingTask.loop(monitor);
     Daemons.start(
         "leader-crash-watch",
         () -> {
-          own.rehearse();
-          monitor.run();
+          rehearsal.run();
+          watch.run();
         });
     return new CrashDetection(port, own, monitor, election);
   }

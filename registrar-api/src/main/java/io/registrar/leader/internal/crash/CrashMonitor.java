@@ -68,10 +68,10 @@ final class CrashMonitor implements Runnable {
       while (stopped.getCount() > 0) {
         try {
           note(step());
-        } catch (RuntimeException e) {
-          warning.warn("crash detection has failed, and begins again", e);
+        } catch (RuntimeException | Error e) {
+          suspicion = Suspicion.NONE; // first: with a full heap, the next steps may fail too
           connection.close();
-          suspicion = Suspicion.NONE;
+          warning.warn("crash detection has failed, and begins again", e);
           pause(SEEK_AGAIN);
         }
       }

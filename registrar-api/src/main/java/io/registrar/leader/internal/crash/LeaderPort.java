@@ -1,6 +1,7 @@
 package io.registrar.leader.internal.crash;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.SurvivingTask;
 import io.registrar.internal.ThrottledLog;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -33,7 +34,8 @@ final class LeaderPort implements AutoCloseable {
 
   private final Selector selector;
   private final PortListener listener;
-  private final Thread thread = Daemons.unstarted("leader-crash-port", this::run);
+  private final Thread thread =
+      Daemons.unstarted("leader-crash-port", SurvivingTask.loop(this::run));
   private final ThrottledLog warnings = new ThrottledLog(LOG, Duration.ofMinutes(1));
 
   /** The latest offer, from any thread; empty if there is no leadership to announce. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,9 +91,12 @@ public final class LeaseKeeper {
     return explained;
   }
 
-  private void explain() {
+  private void explain(@Nullable Throwable fault) {
     try {
-      if (!isReleased()) {
+      if (fault != null) {
+        explained.complete(
+            EndReason.leaseLost("it cannot be watched: " + OutOfMemory.describe(fault)));
+      } else if (!isReleased()) {
         held()
             .whyLost()
             .filter(why -> !why.isBlank())
@@ -113,6 +117,7 @@ public final class LeaseKeeper {
 
   /** Waits until the lease is lost. It logs nothing, because logging may block on a hung disk. */
   private void keep() {
+    Throwable fault = null;
     try {
       boolean holds = true;
       while (holds) {
@@ -120,11 +125,14 @@ public final class LeaseKeeper {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (Error e) { // nobody would notice the end of the lease, so the term ends now
+      fault = e;
+      throw e;
     } finally {
       try {
         lost.complete(null);
       } finally { // even if the heap is full
-        explain();
+        explain(fault);
       }
     }
   }

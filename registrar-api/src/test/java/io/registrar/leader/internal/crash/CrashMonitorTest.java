@@ -34,6 +34,7 @@ class CrashMonitorTest implements Election {
   private static final Candidate ANN = new Candidate("ann", "");
 
   private final BlockingQueue<String> deposed = new LinkedBlockingQueue<>();
+  private final Semaphore errors = new Semaphore(0);
   private final Semaphore asked = new Semaphore(0);
   private volatile Optional<Candidate> elected = Optional.of(ANN);
   private volatile Optional<PortRecord> published = Optional.empty();
@@ -59,6 +60,16 @@ class CrashMonitorTest implements Election {
     port.close();
     thread.join(LONG_MILLIS);
     assertThat(thread.isAlive()).isFalse();
+  }
+
+  @Test
+  void goesOnAfterAnError() throws Exception {
+    errors.release();
+    publish();
+    try (Socket held = greeted("first")) {
+      port.close();
+    }
+    assertThat(deposed.poll(LONG_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo("first");
   }
 
   @Test
@@ -127,6 +138,9 @@ class CrashMonitorTest implements Election {
 
   @Override
   public Optional<Candidate> leader(Duration timeout) {
+    if (errors.tryAcquire()) {
+      throw new NoClassDefFoundError("as the test asks");
+    }
     asked.release();
     return elected;
   }

@@ -43,6 +43,23 @@ class LeaderPortTest {
   }
 
   @Test
+  void itGoesOnAfterAnError() throws IOException {
+    port.offer(
+        Optional.of(
+            new LeaderPort.Offer(
+                new PortGreeting("ann", "1"),
+                () -> {
+                  renewals.incrementAndGet();
+                  throw new StackOverflowError();
+                })));
+    reach("1");
+    standby.close();
+    await().atMost(LONG).until(() -> renewals.get() > 0);
+    offer("2");
+    reach("2");
+  }
+
+  @Test
   void itListensAtTheGivenAddressAlone() {
     assertThat(port.address().getAddress().getHostAddress()).isEqualTo("127.0.0.1");
   }

@@ -28,6 +28,25 @@ class LeaseKeeperTest {
   private final SharedMemory memory = new SharedMemory();
 
   @Test
+  void aLeaseThatCannotBeWatchedEndsWithTheCause() {
+    Leadership broken =
+        new Leadership() {
+          @Override
+          public boolean awaitEnd(Duration timeout) {
+            throw new NoClassDefFoundError("a class of the driver");
+          }
+
+          @Override
+          public void resign() {
+            // It holds nothing.
+          }
+        };
+    LeaseKeeper lease = new LeaseKeeper(broken, within -> Optional.empty(), MOST, after(0));
+    lease.startMonitoring();
+    assertThat(lease.explained()).succeedsWithin(LONG).asString().contains("a class of the driver");
+  }
+
+  @Test
   void timeToRegainGrowsWithDelaysUpToABound() {
     assertThat(timeToRegain(0)).isZero();
     assertThat(timeToRegain(40)).isEqualTo(Duration.ofMillis(400));

@@ -9,9 +9,6 @@ import io.registrar.spring.internal.RegistrarProperties;
 import io.registrar.watch.Watch;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,8 +32,8 @@ final class ReachMonitor implements AutoCloseable {
   private static final List<String> LEASES =
       List.of("jdbc_lease", "zk_session_timeout", "log_election_timeout");
 
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(ReachMonitor::daemon);
+  private final RepeatedCheck thread =
+      new RepeatedCheck("registrar-forward-reach", FIRST_PERIOD, LOG, this::check);
   private final LeaderElector elector;
   private final Duration patience;
 
@@ -65,9 +62,8 @@ final class ReachMonitor implements AutoCloseable {
             .reduce(FAILOVER, Duration::plus);
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // each check handles its own failure
   ReachMonitor start() {
-    thread.scheduleWithFixedDelay(this::check, 0, FIRST_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+    thread.start();
     return this;
   }
 
@@ -118,14 +114,8 @@ final class ReachMonitor implements AutoCloseable {
     }
   }
 
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "registrar-forward-reach");
-    thread.setDaemon(true);
-    return thread;
-  }
-
   @Override
   public void close() {
-    thread.shutdownNow();
+    thread.close();
   }
 }

@@ -3,9 +3,6 @@ package io.registrar.spring.internal.forward;
 import io.registrar.spi.UnavailableException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,8 +15,8 @@ final class SilenceMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SilenceMonitor.class);
   private static final Duration LOOK = Duration.ofMillis(200);
 
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(SilenceMonitor::daemon);
+  private final RepeatedCheck thread =
+      new RepeatedCheck("registrar-forward-watch", LOOK, LOG, this::look);
   private final LeaderConnections connections;
   private final LeaderAddress leader;
   private final Duration timeout;
@@ -30,21 +27,15 @@ final class SilenceMonitor implements AutoCloseable {
     this.timeout = timeout;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // each look handles its own failure
   SilenceMonitor start() {
-    long every = LOOK.toMillis();
-    thread.scheduleWithFixedDelay(this::look, every, every, TimeUnit.MILLISECONDS);
+    thread.start();
     return this;
   }
 
   private void look() {
-    try {
-      silentFor(timeout)
-          .forEach(one -> one.giveUp("it was silent for longer than registrar.forward.timeout"));
-      unfinished().map(LeaderConnection::leader).distinct().forEach(this::giveUpIfReplaced);
-    } catch (RuntimeException e) {
-      LOG.warn("could not check the requests that wait for the leader", e);
-    }
+    silentFor(timeout)
+        .forEach(one -> one.giveUp("it was silent for longer than registrar.forward.timeout"));
+    unfinished().map(LeaderConnection::leader).distinct().forEach(this::giveUpIfReplaced);
   }
 
   private void giveUpIfReplaced(URI former) {
@@ -70,14 +61,8 @@ final class SilenceMonitor implements AutoCloseable {
     return connections.inUse().stream().filter(one -> one.silence().compareTo(least) >= 0);
   }
 
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "registrar-forward-watch");
-    thread.setDaemon(true);
-    return thread;
-  }
-
   @Override
   public void close() {
-    thread.shutdownNow();
+    thread.close();
   }
 }
