@@ -46,6 +46,26 @@ class LeaseHolderTest {
   }
 
   @Test
+  void renewalsGoOnAfterAnError() throws Exception {
+    Leadership won = own.election().campaign(A, SOON).orElseThrow();
+    CompletableFuture<Object> again = new CompletableFuture<>();
+    hooks.beforeNext(
+        Sql.RENEW_LEASE,
+        () -> {
+          hooks.beforeNext(Sql.RENEW_LEASE, () -> again.complete(true));
+          throw new OutOfMemoryError("as the test asks");
+        });
+    own.election().renew(won);
+    for (Deadline end = Deadline.after(SOON);
+        !again.isDone() && !end.hasPassed();
+        won.awaitEnd(BRIEF)) {
+      own.election().renew(won);
+    }
+    assertThat(again).isCompleted();
+    assertThat(won.awaitEnd(ZERO)).isFalse();
+  }
+
+  @Test
   void aLeaseEndsATenthEarlyWithoutItsThread() throws Exception {
     assertThat(askedAgo(OWN_PART.minus(SOON)).awaitEnd(ZERO)).isFalse();
     assertThat(askedAgo(OWN_PART).awaitEnd(ZERO)).isTrue();

@@ -149,6 +149,24 @@ class SessionLeaseTest {
   }
 
   @Test
+  void renewalsGoOnAfterAnError() throws Exception {
+    SteeredClient ann = client(LONG.dividedBy(6));
+    AtomicInteger renewals = new AtomicInteger();
+    CompletableFuture<Object> again = new CompletableFuture<>();
+    lead(ann);
+    ann.on(
+        Kind.RENEWAL,
+        request -> {
+          if (renewals.incrementAndGet() == 1) {
+            throw new OutOfMemoryError("as the test asks");
+          }
+          again.complete(true);
+          request.send();
+        });
+    assertThat(again).succeedsWithin(LONG.dividedBy(3));
+  }
+
+  @Test
   void nobodyLeadsBeforeARenewalHasSucceeded() throws Exception {
     SteeredClient ann = client(ENDLESS);
     CompletableFuture<Request> grant = ann.hold(Kind.RENEWAL);

@@ -32,6 +32,27 @@ class SocketPeerNetworkTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 
   @Test
+  void dialingGoesOnAfterAnError() throws Exception {
+    try (TestPeer one = TestPeer.start(1)) {
+      one.onEnded =
+          () -> {
+            one.onEnded = () -> {};
+            throw new NoClassDefFoundError("as the test asks");
+          };
+      int port;
+      try (TestPeer two = TestPeer.start(2)) {
+        port = two.address().getPort();
+        one.knows(two);
+        awaitBoth(one, two);
+      }
+      assertThat(one.ended.poll(LONG.toSeconds(), TimeUnit.SECONDS)).isNotNull();
+      try (TestPeer again = TestPeer.start(options(2, port), Optional.of(TestPeer.OURS))) {
+        awaitBoth(one, again);
+      }
+    }
+  }
+
+  @Test
   void threeMembersExchangeFrames() throws IOException {
     try (TestPeer one = TestPeer.start(1);
         TestPeer two = TestPeer.start(2);

@@ -36,6 +36,8 @@ final class TestPeer implements AutoCloseable {
   final BlockingQueue<ReceivedFrame> mailbox = new LinkedBlockingQueue<>();
   final BlockingQueue<Member> ended = new LinkedBlockingQueue<>();
 
+  volatile Runnable onEnded = () -> {};
+
   private TestPeer(
       NetworkOptions options,
       Optional<EnsembleId> ensemble,
@@ -57,6 +59,7 @@ final class TestPeer implements AutoCloseable {
     @Override
     public void ended(Member member) {
       ended.add(member);
+      onEnded.run();
     }
   }
 
