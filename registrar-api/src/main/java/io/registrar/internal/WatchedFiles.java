@@ -76,7 +76,6 @@ public final class WatchedFiles<T> implements AutoCloseable {
   }
 
   private static void watch(WeakReference<? extends WatchedFiles<?>> watched) {
-
     try {
       while (!watched.refersTo(null)) {
         Thread.sleep(POLL_MILLIS);

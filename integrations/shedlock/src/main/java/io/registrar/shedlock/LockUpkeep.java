@@ -42,7 +42,6 @@ final class LockUpkeep implements Runnable {
 
   @Override
   public void run() {
-
     long began = countdown.now();
     Optional<Registrar> registrar = elector.registrar();
     desk.firstElection.check();

@@ -265,7 +265,6 @@ public final class SocketPeerNetwork implements PeerNetwork {
     }
   }
 
-  /** A failure must not cancel the periodic task: without keepalives all peers disconnect. */
   private void beat() {
     limiter.sweep();
     PeerConnections connected = connections;
