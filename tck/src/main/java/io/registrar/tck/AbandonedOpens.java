@@ -40,7 +40,7 @@ final class AbandonedOpens {
     long began = System.nanoTime();
     try (Storage next = target.openSteadily()) {
       openNanos = System.nanoTime() - began;
-      RegistryUnderTest.read(next);
+      Survivor.of(next).mustWorkAfter("an open was abandoned");
     } catch (StorageException | RuntimeException | AssertionError e) {
       throw new AssertionError("after " + abandoned + ", the next one failed: " + e, e);
     }

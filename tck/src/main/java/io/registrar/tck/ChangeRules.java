@@ -4,11 +4,9 @@ import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
-import io.registrar.spi.ClosedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.Limits;
-import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
@@ -17,8 +15,6 @@ import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Callable;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.Assertions;
 
 /** Rules 9.1 and 9.2. Apply to storages that declare CHANGES. */
@@ -231,54 +227,15 @@ interface ChangeRules extends RuleGroup {
 
   @Rule(
       value = "6.1",
-      expects = "close ends a feed whose call waits, and a later call fails with ClosedException",
-      lookAt = "waits that nobody wakes when the feed or the storage is closed")
+      expects =
+          "close ends a feed whose call waits, a later call fails with ClosedException, and the"
+              + " storage goes on",
+      lookAt =
+          "waits that nobody wakes when the feed or the storage is closed; a connection that returns"
+              + " to its pool while a reply is pending")
   default void rule_6_1_closeEndsFeeds() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
-    Storage storage = underTest().open();
-    mustEndOnClose(storage, storage::changes);
-  }
-
-  /** Closes a feed and then the storage, each beside a call that waits. */
-  static void mustEndOnClose(Storage storage, MergedChanges feeds) throws Exception {
-    // The first close meets a feed that is still starting; the others meet one that waits.
-    for (int round = 0; round < 3; round++) {
-      boolean all = round == 2;
-      ChangeFeed feed = feeds.mergedChanges(0);
-      if (round > 0) {
-        FeedReplay.poll(feed, Duration.ofMillis(200));
-      }
-      try (Workers workers = new Workers()) {
-        Callable<ClosedException> next =
-            () ->
-                ExpectedFailures.refused(
-                    ClosedException.class, "next, beside a close", () -> untilItFails(feed));
-        Future<ClosedException> waiting =
-            round == 0 ? workers.startAndAwait(next) : workers.startWaiting(next);
-        long began = System.nanoTime();
-        if (all) {
-          storage.close();
-        } else {
-          feed.close();
-        }
-        Workers.result(waiting);
-        OutcomeRules.mustBeInTime("next, beside a close,", Duration.ZERO, began);
-      }
-      feed.close();
-      ExpectedFailures.refused(
-          ClosedException.class,
-          "next, after a close",
-          () -> feed.next(RegistryUnderTest.timeout()));
-    }
-    ExpectedFailures.refused(
-        ClosedException.class, "a new feed, after close", () -> feeds.mergedChanges(0));
-  }
-
-  /** A feed that ends the wait with Quiet must fail on the next call. */
-  private static void untilItFails(ChangeFeed feed) throws StorageException {
-    Assertions.assertInstanceOf(
-        ChangeEvent.Quiet.class, feed.next(Deadline.scaled(Workers.WAIT)), "of no commit");
-    feed.next(RegistryUnderTest.timeout());
+    ClosedFeeds.mustEndAndHarmNothing(underTest(), FeedKind.EACH_COMMIT);
   }
 
   private static Batch large(int n) {

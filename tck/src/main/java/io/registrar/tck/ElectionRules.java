@@ -5,6 +5,7 @@ import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.NotSupportedException;
+import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.ChildJvm;
@@ -43,8 +44,10 @@ interface ElectionRules extends RuleGroup {
       lookAt = "the condition under which a lease is taken, and its renewal")
   default void rule_8_1_atMostOneCandidateLeads() throws Exception {
     underTest().requires(Capability.ELECTION, "there are no candidates");
-    Election here = underTest().open().election();
-    Election there = underTest().open().election();
+    Storage leading = underTest().open();
+    Storage waiting = underTest().open();
+    Election here = leading.election();
+    Election there = waiting.election();
     Assertions.assertEquals(Optional.empty(), here.leader(RegistryUnderTest.timeout()));
     ElectedCandidate.mustKeepTheLead(
         "within " + HELD + " although nothing hindered its renewal",
@@ -56,6 +59,8 @@ interface ElectionRules extends RuleGroup {
             return first.outlasts(there, HELD);
           }
         });
+    Survivor.of(waiting).mustWorkAfter("a campaign timed out");
+    Survivor.of(leading).mustWorkAfter("awaitEnd timed out and the leadership was closed");
   }
 
   @Rule(
@@ -81,8 +86,10 @@ interface ElectionRules extends RuleGroup {
       lookAt = "resign(): the lease must be given back")
   default void rule_8_3_aResignationHandsOver() throws Exception {
     underTest().requires(Capability.ELECTION, "there are no candidates");
-    Election here = underTest().open().election();
-    Election there = underTest().open().election();
+    Storage leading = underTest().open();
+    Storage waiting = underTest().open();
+    Election here = leading.election();
+    Election there = waiting.election();
     // One release may get lost, and its lease is then left to run out.
     for (int attempt = 1; !handsOver(here, there); attempt++) {
       TooLate.unless(
@@ -92,6 +99,8 @@ interface ElectionRules extends RuleGroup {
                   + Deadline.scaled(releasedWithin())
                   + " after it had resigned, 3 times");
     }
+    Survivor.of(leading).mustWorkAfter("a resignation");
+    Survivor.of(waiting).mustWorkAfter("a campaign that waited, and the close of its leadership");
   }
 
   /**

@@ -18,7 +18,7 @@ interface FailedWriteRules extends RuleGroup {
   default void rule_9_1_aCommitThatFailsIsNotTold() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
     FeedReplay replay = new FeedReplay();
-    Storage storage = underTest().openBare();
+    RetryingStorage storage = underTest().openBare();
     boolean failed = false;
     int tooLarge = Math.min(storage.limits().maxValueBytes(), 32 << 20) + 1;
     try (ChangeFeed feed = underTest().beside(storage).changes(0);
@@ -38,6 +38,7 @@ interface FailedWriteRules extends RuleGroup {
     }
     replay.mustMatchCollected("a feed beside failing commits");
     replay.mustCatchUp(storage, 0, "a feed after failed commits");
+    new Survivor(new SteadyStorage(storage), replay.latest()).mustWorkAfter("failed commits");
     if (!failed) {
       throw NotApplicable.notDecided("no commit failed");
     }

@@ -66,7 +66,7 @@ interface LifeCycleRules extends RuleGroup {
         ClosedException.class, "the snapshot of a closed session", () -> session.snapshot().next());
     RegistryUnderTest.read(storage)
         .mustBe(RegistryContents.EMPTY, "after a closed session's commit");
-    RegistryUnderTest.commit(RegistryUnderTest.lead(storage), Samples.put("a", "1"));
+    new Survivor(storage, RegistryContents.EMPTY).mustWorkAfter("a session was closed");
   }
 
   @Rule(

@@ -80,15 +80,19 @@ interface MergedChangeRules extends RuleGroup {
 
   @Rule(
       value = "9.5",
-      expects = "next waits for its timeout and no longer, and a commit or a close ends the wait",
-      lookAt = "waits that nobody wakes; a notification that is not asked for again")
+      expects =
+          "next waits for its timeout and no longer, a commit or a close ends the wait, and the"
+              + " storage goes on",
+      lookAt =
+          "waits that nobody wakes; a notification that is not asked for again; a connection"
+              + " that returns to its pool while a reply is pending")
   default void rule_9_5_aWaitEndsByTimeoutCommitOrClose() throws Exception {
-    Storage own = merging();
-    ChangeRules.mustEndOnClose(own, (MergedChanges) own);
-    own = merging();
-    StorageSession session = RegistryUnderTest.lead(underTest().beside(underTest().steady(own)));
+    Storage own = ClosedFeeds.mustEndAndHarmNothing(underTest(), FeedKind.MERGED);
+    Storage storage = underTest().beside(underTest().steady(own));
+    long latest = RegistryUnderTest.read(storage).version();
+    StorageSession session = RegistryUnderTest.lead(storage);
     Duration brief = Duration.ofMillis(200);
-    try (ChangeFeed feed = ((MergedChanges) own).mergedChanges(0);
+    try (ChangeFeed feed = FeedKind.MERGED.open(own, latest);
         Workers workers = new Workers()) {
       for (int n = 1; n <= 2; n++) {
         long began = System.nanoTime();

@@ -145,17 +145,22 @@ interface OutcomeRules extends RuleGroup {
 
   @Rule(
       value = "5.4",
-      expects = "acquire, read and confirm end within their timeouts, and fail as Unavailable only",
-      lookAt = "waits without a timeout")
+      expects =
+          "acquire, read and confirm end within their timeouts, fail as Unavailable only, and the"
+              + " storage goes on",
+      lookAt = "waits without a timeout; a late reply that the next call takes for its own")
   default void rule_5_4_everyOtherCallEndsWithinItsTimeout() throws Exception {
     Storage storage = underTest().open();
+    Survivor survivor = new Survivor(storage, RegistryContents.EMPTY);
     for (Duration timeout : List.of(Duration.ofNanos(1), Duration.ofMillis(1))) {
       StorageSession session = RegistryUnderTest.lead(storage);
       inTime("read", timeout, () -> storage.read(timeout).close());
+      survivor.mustGoOnAfter("a read with a timeout of " + timeout, session);
       inTime("confirm", timeout, () -> session.confirm(timeout));
+      survivor.mustGoOnAfter("a confirm with a timeout of " + timeout, session);
       inTime("acquire", timeout, () -> storage.acquire("tck", Floor.NONE, timeout).close());
+      survivor.mustWorkAfter("an acquire with a timeout of " + timeout);
     }
-    RegistryUnderTest.commit(RegistryUnderTest.lead(storage), Samples.put("a", "still works"));
   }
 
   /** A commit's outcome as reported to its caller. */
@@ -172,7 +177,7 @@ interface OutcomeRules extends RuleGroup {
   }
 
   private void commitUnder(int attempts, Attempt attempt) throws Exception {
-    Storage storage = underTest().openBare();
+    RetryingStorage storage = underTest().openBare();
     Markers markers = new Markers(10);
     StorageSession session = RegistryUnderTest.lead(storage);
     long version = 0;
@@ -195,6 +200,7 @@ interface OutcomeRules extends RuleGroup {
       Assertions.assertEquals(version, state.version(), "the version after " + n + " attempts");
       RegistryUnderTest.read(storage).mustBe(state, "read again");
     }
+    Survivor.of(new SteadyStorage(storage)).mustWorkAfter("commits that were cut short");
   }
 
   static Outcome outcome(StorageSession session, int n, Duration timeout) throws StorageException {

@@ -123,7 +123,7 @@ final class RegistryUnderTest {
   }
 
   /** Opens the registry for rules about failed commits; commits are not retried. */
-  Storage openBare() throws StorageException {
+  RetryingStorage openBare() throws StorageException {
     return keep(target(), viewed(target()));
   }
 
@@ -158,7 +158,7 @@ final class RegistryUnderTest {
     }
   }
 
-  private Storage keep(StorageTarget which, Storage storage) {
+  private <S extends Storage> S keep(StorageTarget which, S storage) {
     synchronized (opened) {
       opened.push(storage);
       origins.put(storage, which);

@@ -64,8 +64,9 @@ interface SnapshotRules extends RuleGroup {
 
   @Rule(
       value = "4.3",
-      expects = "at its end a snapshot stays at its end, and when closed it says so",
-      lookAt = "Snapshot.next() after the end, after close()")
+      expects =
+          "at its end a snapshot stays at its end; when closed it says so, and the storage goes on",
+      lookAt = "Snapshot.next() after the end, after close(); a page that is under way at close()")
   default void rule_4_3_aSnapshotIsReadOnce() throws Exception {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
@@ -81,6 +82,22 @@ interface SnapshotRules extends RuleGroup {
     closed.close();
     ExpectedFailures.refused(ClosedException.class, "next() of a closed snapshot", closed::next);
     Assertions.assertEquals(1, closed.version(), "the version of a closed snapshot");
+    mustSurviveEarlyCloses(storage, session);
+  }
+
+  /** With so many records, a stream may be fetching its next page when it is closed. */
+  private static void mustSurviveEarlyCloses(Storage storage, StorageSession session)
+      throws Exception {
+    RegistryUnderTest.commit(session, Samples.puts(RECORDS, "many"));
+    Survivor survivor = Survivor.of(storage);
+    try (Snapshot early = storage.read(RegistryUnderTest.timeout())) {
+      begin(early, 10);
+    }
+    survivor.mustGoOnAfter("a snapshot was closed early", session);
+    try (StorageSession early = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout())) {
+      begin(early.snapshot(), 10);
+    }
+    survivor.mustWorkAfter("a session was closed in the middle of its snapshot");
   }
 
   @Rule(
@@ -100,7 +117,7 @@ interface SnapshotRules extends RuleGroup {
         () -> RegistryUnderTest.commit(session, Samples.put("a", "too early")));
     RegistryUnderTest.read(storage).mustBe(before, "after a commit that was too early");
     session.snapshot().close();
-    before.afterCommitting(session, Samples.put("a", "in time"));
+    new Survivor(storage, before).mustGoOnAfter("a session's snapshot was closed early", session);
   }
 
   private static SortedMap<RecordKey, StoredRecord> begin(Snapshot snapshot, int count)

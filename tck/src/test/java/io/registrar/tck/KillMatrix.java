@@ -151,6 +151,10 @@ final class KillMatrix {
         BrokenCorners.ReadsOnAtTheLatestVersion.class,
         "newer records replace forgotten ones");
     add("4.3", BrokenRecords.SnapshotsAreLive.class, "a snapshot shows later commits");
+    add(
+        "4.3",
+        BrokenPools.PoolsAPrefetchingSnapshot.class,
+        "after a snapshot is closed early, replies are one behind");
     add("5.2", BrokenMoments.FailsOnALateInterrupt.class, "a late interrupt is told as a failure");
     add(
         "5.2",
@@ -176,6 +180,10 @@ final class KillMatrix {
         "a second close frees another opening's lock");
     add("6.1", BrokenRestarts.SharesOnePool.class, "one close ends the pool of all storages");
     add("6.1", BrokenChanges.LetsTheWaitingWait.class, "closing a feed does not wake its reader");
+    add(
+        "6.1",
+        BrokenPools.PoolsAWaitingFeed.class,
+        "after a waiting feed is closed, replies are one behind");
     add("6.2", BrokenRestarts.DeletesComeBack.class, "deletes are undone by a restart");
     add("6.2", BrokenRestarts.ForgetsTheHeader.class, "the header is lost by a restart");
     add("6.3", BrokenRestarts.TakesNoLock.class, "a second process is let in");
@@ -225,6 +233,10 @@ final class KillMatrix {
     add("9.5", BrokenMerges.CutsShortWaits.class, "a wait under a second ends at once");
     add("9.5", BrokenMerges.IsNotWokenByACommit.class, "a commit is noticed at the timeout");
     add("9.5", BrokenMerges.IsNotWokenByAClose.class, "closing a feed does not wake its reader");
+    add(
+        "9.5",
+        BrokenPools.PoolsAWaitingMergedFeed.class,
+        "after a waiting feed is closed, replies are one behind");
     add("10", BrokenSessions.HasNoElectionAndDoesNotSaySo.class, "throws an unchecked exception");
     add(
         "10",

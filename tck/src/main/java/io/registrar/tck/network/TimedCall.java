@@ -108,7 +108,19 @@ enum TimedCall {
 
   /** Acquires the far storage, and commits what the call needs. */
   ObservedSession filled(Stage stage) {
-    BatchKind size = this == PAGE ? BatchKind.MANY_KEYS : BatchKind.SMALL;
+    return committed(stage, this == PAGE ? BatchKind.MANY_KEYS : BatchKind.SMALL);
+  }
+
+  /** Fails unless the far storage acquires, commits and reads correctly after this call. */
+  void mustHaveLeftItWorking(Stage stage) {
+    // An open may leave no storage, and a commit in doubt one that must be reopened.
+    if (this != OPEN && this != COMMIT) {
+      committed(stage, BatchKind.SMALL);
+      stage.registry.mustBeExplained(stage.far(), LONG_TIMEOUT);
+    }
+  }
+
+  private static ObservedSession committed(Stage stage, BatchKind size) {
     return ObservedRegistry.patiently(
         "7.3",
         "a commit",

@@ -69,6 +69,11 @@ record TimeoutTrial(TimedCall call, Delay delay, int lost, int silent) implement
         stage.proxy.releaseAll();
       }
       running.mustEnd(call.toString());
+      if (outcome.inTime() && outcome.faulted()) {
+        // The replies that were held back arrive now, and no later call may take them for its own.
+        Part.start(threads, () -> call.mustHaveLeftItWorking(stage))
+            .mustEnd("a call after " + call + " had timed out");
+      }
       return outcome;
     }
   }
