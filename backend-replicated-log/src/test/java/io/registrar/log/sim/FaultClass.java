@@ -45,6 +45,8 @@ enum FaultClass {
   OUTRUN_DISK,
   /** Deliveries, pauses and crashes come in the ticks just before and after a timer runs out. */
   TIMER,
+  /** The founder loses disk after disk, each as it begins to vote; see {@link FounderTrap}. */
+  NEW_FOUNDER,
   /** Not a fault itself: enables all allowed fault classes instead of a random subset. */
   EVERY;
 

@@ -77,6 +77,7 @@ final class Faults {
       case RESUME -> host.resume();
       case CLOCK -> host.clock(action.argument());
       case AIM -> host.trap.set(Aim.of(action.argument()));
+      case TRAP_FOUNDER -> world.founderTrap().set(action.argument());
       case FAIL_SYNC -> host.failNextSync(action.argument());
       case SLOW_DISK -> host.slowDisk(action.argument());
       case CUT_LINKS -> world.network().cut(action.argument());

@@ -41,11 +41,24 @@ final class Plan {
       plan.decisions.addAll(AimedTimers.draw(seed, settings));
     }
     plan.endings();
+    if (settings.has(FaultClass.NEW_FOUNDER) && settings.members() >= 3) {
+      plan.newFounders(RandomStream.of(seed, "new founders").oneOf(1, 2, 2, 2, 3));
+    }
     return plan.decisions;
   }
 
   private void at(long time, Verb verb, int node, long argument) {
     decisions.add(new Decision.At(time, new Action(verb, node, argument)));
+  }
+
+  /** Only clients act meanwhile: the loss of another disk would pass the limits of bootstrap. */
+  private void newFounders(int disks) {
+    decisions.removeIf(
+        decision ->
+            decision instanceof Decision.At at
+                && at.time() <= FounderTrap.END_MILLIS
+                && at.action().verb().kind() != Verb.Kind.WORK);
+    at(0, Verb.TRAP_FOUNDER, 0, disks);
   }
 
   private void work() {

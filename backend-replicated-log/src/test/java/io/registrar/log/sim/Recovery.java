@@ -47,11 +47,27 @@ final class Recovery {
     if (!isWithinModel()) {
       world.tally("quorum lost for good");
       world.runUntil(world.now() + TEN_SECONDS);
+      if (world.founderTrap().wasSet()) {
+        requireThatAllHaveBegun();
+      }
       return;
     }
     if (live(broken)) {
       broken.forEach(Recovery::heal);
       converge();
+    }
+  }
+
+  /** A quorum that lacks only members who still hold a record is not lost, but stuck. */
+  private void requireThatAllHaveBegun() {
+    for (Host host : world.hosts()) {
+      Image image = faults.durable(host);
+      boolean waits =
+          image.ensemble().isEmpty() && image.self().filter(voters()::contains).isPresent();
+      if (waits && host.isUp() && !able().isEmpty()) {
+        throw new Violation(
+            "I20", "ten seconds after healing process " + host.index() + " has not begun");
+      }
     }
   }
 

@@ -42,6 +42,7 @@ final class Settings {
     RandomStream answers = RandomStream.of(seed, "settings of answers");
     RandomStream disks = RandomStream.of(seed, "settings of disks");
     RandomStream timers = RandomStream.of(seed, "settings of timers");
+    RandomStream founders = RandomStream.of(seed, "settings of founders");
     for (FaultClass fault : FaultClass.all()) {
       RandomStream stream =
           switch (fault) {
@@ -50,9 +51,12 @@ final class Settings {
             case STALE_ANSWER -> answers;
             case OUTRUN_DISK -> disks;
             case TIMER -> timers;
+            case NEW_FOUNDER -> founders;
             default -> random;
           };
-      boolean on = stream.perMille(500) || allowed.contains(FaultClass.EVERY);
+      // NEW_FOUNDER takes the place of the other faults for seconds, so fewer seeds have it.
+      int perMille = fault == FaultClass.NEW_FOUNDER ? 125 : 500;
+      boolean on = stream.perMille(perMille) || allowed.contains(FaultClass.EVERY);
       if (on && allowed.contains(fault)) {
         faults.add(fault);
       }

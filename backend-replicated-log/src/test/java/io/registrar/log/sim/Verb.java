@@ -68,7 +68,9 @@ enum Verb {
   ADD_MEMBER(Kind.OPERATOR),
   REMOVE_MEMBER(Kind.OPERATOR),
   /** A process of another ensemble, with the argument's member id, starts and talks to this one. */
-  START_FOREIGN(Kind.FAULT);
+  START_FOREIGN(Kind.FAULT),
+  /** The {@link FounderTrap} is set; the argument is how many disks it takes. */
+  TRAP_FOUNDER(Kind.FAULT);
 
   enum Kind {
     FAULT,

@@ -32,6 +32,7 @@ final class World {
   private final List<Decision> decisions;
   private final Schedule schedule;
   private final Network network;
+  private final FounderTrap founderTrap;
   private final Trace trace;
   private final Tally tally = new Tally();
   private final Oracle oracle = new Oracle();
@@ -56,6 +57,7 @@ final class World {
     this.schedule = new Schedule(seed);
     this.trace = new Trace(keptLines);
     this.network = new Network(seed, schedule, faultSource, tally, this::arrive, this::rise);
+    this.founderTrap = new FounderTrap(this);
     for (int i = 0; i < settings.processes(); i++) {
       hosts.add(new Host(this, i, configOf(i), RandomStream.of(seed, "entropy " + i)));
     }
@@ -132,7 +134,7 @@ final class World {
     from.trap.sent(packet.kind());
     int to = outgoing.to().value() - 1;
     if (to < hosts.size() && hosts.get(to) != from) {
-      network.send(from.index(), to, packet);
+      founderTrap.send(from.index(), to, packet);
     }
     stranger
         .filter(host -> host != from && host.id().equals(outgoing.to()))
@@ -249,6 +251,10 @@ final class World {
 
   Network network() {
     return network;
+  }
+
+  FounderTrap founderTrap() {
+    return founderTrap;
   }
 
   Oracle oracle() {

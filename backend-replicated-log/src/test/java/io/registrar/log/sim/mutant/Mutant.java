@@ -29,8 +29,8 @@ import java.util.List;
  * @param name the file's name without its ending, such as {@code P06-accept-keeps-promise}
  * @param expect the invariants of which any may fire; a mutant that is caught by another one is
  *     caught too, but the campaign says so
- * @param faults the list for {@code FaultClass.parse}, by default all but {@code TIMER}, without
- *     which the seeds were found
+ * @param faults the list for {@code FaultClass.parse}, by default all but {@code TIMER} and {@code
+ *     NEW_FOUNDER}, without which the seeds were found
  * @param seed the seed that caught it when its file was last brought up to date
  * @param noticed how the name of the scenario begins that notices it; "-" if none does
  * @param replayed the name of the replay that breaks it; "-" if none does
@@ -75,7 +75,7 @@ record Mutant(
 
   static Mutant parse(String name, List<String> lines) {
     List<String> expect = List.of();
-    String faults = "all,-TIMER";
+    String faults = "all,-TIMER,-NEW_FOUNDER";
     long seed = 1;
     String noticed = "-";
     String replayed = "-";
