@@ -34,7 +34,7 @@ final class Script {
       case "show" -> world.wire().peek(match(words)).forEach(it -> world.note(it.toString()));
       case "drop" -> world.note("lost " + world.wire().drop(match(words)));
       case "stash" -> world.wire().stash(match(words)).forEach(it -> world.note("kept " + it));
-      case "unstash" -> unstash();
+      case "unstash" -> unstash(words.isEmpty() ? Integer.MAX_VALUE : number(words, 0));
       case "repeat" -> repeat(words);
       case "cut" -> cut(words);
       case "heal" -> world.wire().heal();
@@ -110,8 +110,8 @@ final class Script {
     world.note("delivered " + now.size());
   }
 
-  private void unstash() {
-    List<Wire.Flying> freed = world.wire().unstash();
+  private void unstash(int most) {
+    List<Wire.Flying> freed = world.wire().unstash(most);
     freed.forEach(world::arrive);
     world.note("delivered " + freed.size());
   }

@@ -95,10 +95,11 @@ final class Wire {
     return kept;
   }
 
-  /** Releases the messages that were held back. */
-  List<Flying> unstash() {
-    List<Flying> freed = List.copyOf(stashed);
-    stashed.clear();
+  /** Releases the oldest of the messages that were held back. */
+  List<Flying> unstash(int most) {
+    List<Flying> oldest = stashed.subList(0, Math.min(most, stashed.size()));
+    List<Flying> freed = List.copyOf(oldest);
+    oldest.clear();
     return freed;
   }
 }
