@@ -162,7 +162,7 @@ inline beginAsFounder() {
 
 /*
  * Bootstrap.onBegin. A founder that has left frees the holders only for the ensemble that it has
- * joined: an earlier record may have been superseded by one that they held in between.
+ * joined (N58): an earlier record may have been superseded by one that they held in between.
  */
 #define JOINED(r)       (r != held[me] && HAS(OTHERS(record[r].learners), mine.founder))
 #define cannotBegin(r)  (OTHERS(record[r].voters & mine.members) != 0 \
