@@ -16,11 +16,12 @@ enum EngineChoice {
    * Resolves this choice for an operating system.
    *
    * <p>On macOS a sync leaves data in the disk's cache unless it uses {@code F_FULLFSYNC}. The JDK,
-   * and so the Java port, uses it; the native library does not.
+   * and so the Java port, uses it; the native library does not. On Windows the native library never
+   * calls {@code FlushFileBuffers} for a commit.
    *
    * @param system the value of the system property {@code os.name}
    */
   EngineChoice on(String system) {
-    return this == AUTO && system.startsWith("Mac") ? JAVA : this;
+    return this == AUTO && (system.startsWith("Mac") || system.startsWith("Windows")) ? JAVA : this;
   }
 }

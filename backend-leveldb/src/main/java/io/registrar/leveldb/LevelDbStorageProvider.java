@@ -30,6 +30,7 @@ public final class LevelDbStorageProvider implements StorageProvider {
           .orElse("auto");
 
   private final List<Integer> formats;
+  private final Platform platform;
 
   /** Used when the provider is loaded by name. */
   public LevelDbStorageProvider() {
@@ -38,7 +39,13 @@ public final class LevelDbStorageProvider implements StorageProvider {
 
   /** Simulates a release that knows more formats; see {@link RootDirectory#levels}. */
   LevelDbStorageProvider(List<Integer> formats) {
+    this(formats, Platform.ofThisProcess());
+  }
+
+  /** Simulates another platform too. */
+  LevelDbStorageProvider(List<Integer> formats, Platform platform) {
     this.formats = formats;
+    this.platform = platform;
   }
 
   @Override
@@ -80,10 +87,12 @@ public final class LevelDbStorageProvider implements StorageProvider {
             path(settings).toAbsolutePath().normalize(),
             formats,
             settings.spelling().of(PATH.name()));
+    Path directory = root.path().resolve(StoreDirectory.directoryName(settings.registry()));
+    EngineChoice engine = platform.engineFor(directory, settings.get(ENGINE), settings.spelling());
     return LevelDbStorage.open(
         root,
         StoreDirectory.prepare(root, settings.registry()),
-        Engines.choose(settings.get(ENGINE), settings.spelling()));
+        Engines.choose(engine, settings.spelling()));
   }
 
   private static Path path(StorageSettings settings) {
