@@ -58,8 +58,8 @@ record Platform(String system, String codePage) {
               + real
               + ", and has written that store's files to "
               + garbled
-              + "; stop every program that uses the store, move all files from the second"
-              + " directory into the first, and start again");
+              + "; stop every program that uses the store, move all files from the directory that"
+              + " has the file CURRENT into the other one, and start again");
     }
   }
 
