@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.Denials;
 import io.registrar.disk.internal.Presence;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.leveldb.internal.javaengine.JavaEngineFileNames;
@@ -56,7 +57,7 @@ final class LocalizedFileNames {
     }
     renameManifest(directory, files);
     for (Path file : files.keySet()) {
-      Files.deleteIfExists(file); // unused manifests and temporary files
+      Denials.RETRY.deleteIfExists(file); // unused manifests and temporary files
     }
     DurableNames.sync(directory);
     LOG.info("renamed the files in {} from localized to ASCII digits", directory);
@@ -71,7 +72,7 @@ final class LocalizedFileNames {
               + " both exist, and one of them belongs to another store: nothing was changed in"
               + " either; keep a copy of the directory, and restore it from a backup");
     }
-    Files.move(file, name, StandardCopyOption.ATOMIC_MOVE);
+    Denials.RETRY.move(file, name);
   }
 
   /** The manifest that {@code CURRENT} names exists at every step, under one name or the other. */

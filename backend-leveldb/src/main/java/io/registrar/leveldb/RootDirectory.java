@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.Denials;
 import io.registrar.disk.internal.FileErrors;
 import io.registrar.disk.internal.Presence;
 import io.registrar.internal.SyncedFiles;
@@ -12,7 +13,6 @@ import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
@@ -93,10 +93,10 @@ record RootDirectory(Path path, List<Integer> levels, String option) {
     try {
       Files.writeString(written, TEXT + number + "\n");
       SyncedFiles.sync(written);
-      Files.move(written, path.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+      Denials.RETRY.move(written, path.resolve(FILE));
     } catch (IOException e) {
       try {
-        Files.deleteIfExists(written); // or each attempt on a full disk would leave one
+        Denials.RETRY.deleteIfExists(written); // or each attempt on a full disk would leave one
       } catch (IOException left) {
         e.addSuppressed(left);
       }

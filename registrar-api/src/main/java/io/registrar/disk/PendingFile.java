@@ -1,5 +1,6 @@
 package io.registrar.disk;
 
+import io.registrar.disk.internal.Denials;
 import io.registrar.disk.internal.NamedFiles;
 import io.registrar.disk.internal.OwnerOnly;
 import java.io.BufferedOutputStream;
@@ -92,7 +93,7 @@ public final class PendingFile implements AutoCloseable {
   public void close() throws IOException {
     target.close();
     if (written != null) {
-      Files.deleteIfExists(written);
+      Denials.RETRY.deleteIfExists(written);
     }
   }
 }

@@ -4,12 +4,12 @@ import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.disk.internal.Denials;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -115,7 +115,7 @@ public final class ScheduledBackups implements AutoCloseable {
       recordBackup(new LastBackup(now, saved.version(), file.toString()), order);
       LOG.info("{} records at version {} are saved in {}", saved.records(), saved.version(), file);
       for (Path old : surplus) {
-        Files.deleteIfExists(old);
+        Denials.RETRY.deleteIfExists(old);
       }
     }
   }
@@ -139,7 +139,7 @@ public final class ScheduledBackups implements AutoCloseable {
 
   private static void deleteLeftover(Path file) {
     try {
-      Files.deleteIfExists(file);
+      Denials.RETRY.deleteIfExists(file);
     } catch (IOException e) {
       LOG.warn("cannot delete the incomplete backup {}; delete it by hand: {}", file, e.toString());
     }

@@ -15,7 +15,7 @@ public final class Directories {
   public static void delete(Path directory) throws IOException {
     try (Stream<Path> tree = Files.walk(directory)) {
       for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
+        Denials.RETRY.delete(path);
       }
     } catch (UncheckedIOException e) {
       throw e.getCause();

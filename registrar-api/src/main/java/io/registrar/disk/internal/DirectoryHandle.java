@@ -24,7 +24,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -41,8 +40,15 @@ import org.jspecify.annotations.Nullable;
 public final class DirectoryHandle {
   private final Path path;
   private final @Nullable SecureDirectoryStream<Path> descriptor;
+  private final Denials denials;
 
   DirectoryHandle(Path path, @Nullable SecureDirectoryStream<Path> descriptor) {
+    this(path, descriptor, Denials.RETRY);
+  }
+
+  private DirectoryHandle(
+      Path path, @Nullable SecureDirectoryStream<Path> descriptor, Denials denials) {
+    this.denials = denials;
     this.path = path;
     this.descriptor = descriptor;
   }
@@ -66,6 +72,11 @@ public final class DirectoryHandle {
     }
     stream.close();
     return byPath(path);
+  }
+
+  /** The same files, for a caller that must not wait here; see {@link Denials#REPORT}. */
+  public DirectoryHandle withoutRetries() {
+    return new DirectoryHandle(path, descriptor, Denials.REPORT);
   }
 
   boolean hasDescriptor() {
@@ -117,7 +128,7 @@ public final class DirectoryHandle {
   /** Renames atomically, and replaces any file of the new name. */
   public void rename(String from, String to) throws IOException {
     if (descriptor == null) {
-      Files.move(path.resolve(from), path.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+      denials.move(path.resolve(from), path.resolve(to));
       return;
     }
     on(
@@ -130,7 +141,7 @@ public final class DirectoryHandle {
 
   public void delete(String name) throws IOException {
     if (descriptor == null) {
-      Files.delete(path.resolve(name));
+      denials.delete(path.resolve(name));
       return;
     }
     on(

@@ -85,7 +85,14 @@ public final class NamedFiles {
       syncs = false;
       LoggerFactory.getLogger(NamedFiles.class).warn("cannot sync {}: {}", directory, e.toString());
     }
-    Files.move(written, name, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    Denials.RETRY.during(
+        name,
+        () ->
+            Files.move(
+                written,
+                name,
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING));
     try {
       if (syncs) {
         sync.of(directory);

@@ -51,7 +51,7 @@ final class OwnerAcl {
     try {
       acl = restrict(tried, name);
     } finally {
-      Files.deleteIfExists(tried);
+      Denials.RETRY.deleteIfExists(tried);
     }
     Path made;
     try {
@@ -65,7 +65,7 @@ final class OwnerAcl {
       return made;
     } catch (IOException e) {
       try {
-        Files.deleteIfExists(made); // the next attempt would take it for an operator's
+        Denials.RETRY.deleteIfExists(made); // the next attempt would take it for an operator's
       } catch (IOException kept) {
         e.addSuppressed(kept);
       }

@@ -2,6 +2,7 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryState;
+import io.registrar.disk.internal.Denials;
 import io.registrar.internal.Causes;
 import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.header.RegistryHeader;
@@ -93,7 +94,7 @@ public final class RegistryValidation {
    */
   public void saw(HeadLookup.Head head) throws UnfitRegistryException {
     try {
-      record(head);
+      record(head, Denials.REPORT);
     } catch (UnwritableWitnessException e) {
       LOG.debug("the witness lags", e);
     }
@@ -102,7 +103,7 @@ public final class RegistryValidation {
   /** As {@link #saw}, and returns why a takeover could not write the witness; empty if it could. */
   Optional<String> sawAndRehearsed(HeadLookup.Head head) throws UnfitRegistryException {
     try {
-      record(head);
+      record(head, Denials.RETRY);
       if (witness.isPresent()) {
         witness.get().requireWritable();
       }
@@ -112,10 +113,10 @@ public final class RegistryValidation {
     }
   }
 
-  private void record(HeadLookup.Head head)
+  private void record(HeadLookup.Head head, Denials denials)
       throws UnfitRegistryException, UnwritableWitnessException {
     if (witness.isPresent() && !head.header().isEmpty()) {
-      witness.get().saw(readHeader(head.header()), head.epoch(), head.version());
+      witness.get().saw(readHeader(head.header()), head.epoch(), head.version(), denials);
     }
   }
 

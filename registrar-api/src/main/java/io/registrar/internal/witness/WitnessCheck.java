@@ -2,6 +2,7 @@ package io.registrar.internal.witness;
 
 import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
+import io.registrar.disk.internal.Denials;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.calls.HangGuard;
@@ -155,16 +156,17 @@ public final class WitnessCheck {
   }
 
   /** Records an active registry that has all that this machine has seen; ignores any other. */
-  public void saw(RegistryHeader header, long epoch, long version)
+  public void saw(RegistryHeader header, long epoch, long version, Denials denials)
       throws UnwritableWitnessException {
     if (header.state() == RegistryState.ACTIVE && isCovered(header, epoch, version)) {
-      record(witness.lastSeen(header, epoch, version, storage));
+      record(witness.lastSeen(header, epoch, version, storage), denials);
     }
   }
 
   /** A takeover must write the witness, also of a registry that has not changed for long. */
   public void requireWritable() throws UnwritableWitnessException {
     onDisk(
+        Denials.RETRY,
         () -> {
           witness.rehearse();
           return true;
@@ -192,22 +194,26 @@ public final class WitnessCheck {
 
   private boolean recordMove(RegistrySuccessor there) {
     try {
-      return record(LastSeen.of(there));
+      return record(LastSeen.of(there), Denials.RETRY);
     } catch (UnwritableWitnessException e) {
       LOG.warn(e.getMessage());
       return false;
     }
   }
 
-  private boolean record(LastSeen now) throws UnwritableWitnessException {
-    return last.equals(Optional.of(now)) || onDisk(() -> witness.advance(last, now));
+  private boolean record(LastSeen now, Denials denials) throws UnwritableWitnessException {
+    return last.equals(Optional.of(now)) || onDisk(denials, () -> witness.advance(last, now));
   }
 
-  private boolean onDisk(HangGuard.Call<Boolean, IOException> write)
+  private boolean onDisk(Denials denials, HangGuard.Call<Boolean, IOException> write)
       throws UnwritableWitnessException {
     try {
-      return new HangGuard<>(calls, hung -> new IOException("its disk hangs"))
-          .runOne("registrar-witness", CallSite.WITNESS, Duration.ZERO, write);
+      // Each attempt has its own guard, or a lasting denial would be taken for a hung disk.
+      return denials.during(
+          witness.file(),
+          () ->
+              new HangGuard<>(calls, hung -> new IOException("its disk hangs"))
+                  .runOne("registrar-witness", CallSite.WITNESS, Duration.ZERO, write));
     } catch (IOException e) {
       throw new UnwritableWitnessException(witness.file(), e);
     }

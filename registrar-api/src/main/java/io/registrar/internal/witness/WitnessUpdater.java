@@ -2,6 +2,8 @@ package io.registrar.internal.witness;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.disk.internal.Denials;
+import io.registrar.disk.internal.DeniedFileException;
 import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
@@ -72,7 +74,7 @@ public final class WitnessUpdater {
     WitnessUpdater updater = new WitnessUpdater(witness, own, header, registry, storage);
     if (witness != null) {
       try {
-        updater.write(witness);
+        updater.write(witness, Denials.RETRY);
       } catch (IOException e) {
         own.close();
         throw new UnfitRegistryException(
@@ -80,7 +82,9 @@ public final class WitnessUpdater {
                 + witness.file()
                 + " cannot be written: "
                 + Causes.message(e)
-                + "; make room on its disk, or correct its directory's rights",
+                + (e instanceof DeniedFileException
+                    ? ""
+                    : "; make room on its disk, or correct its directory's rights"),
             new UnwritableWitnessException(witness.file(), e));
       }
       updater.writer.scheduleWithFixedDelay(
@@ -121,7 +125,7 @@ public final class WitnessUpdater {
   private void catchUp() {
     if (witness != null) {
       try {
-        write(witness);
+        write(witness, Denials.REPORT); // a wait would hold up the close
         warning.ended("the witness can be written again");
       } catch (IOException e) {
         // The witness is allowed to lag; the next period retries.
@@ -130,7 +134,7 @@ public final class WitnessUpdater {
     }
   }
 
-  private void write(WitnessFile file) throws IOException {
+  private void write(WitnessFile file, Denials denials) throws IOException {
     Registry last = latest;
     RegistrySuccessor there = successor;
     LastSeen seen =
@@ -139,8 +143,13 @@ public final class WitnessUpdater {
             : file.lastSeen(header, last.epoch(), last.version(), storage);
     // The first call of a record's equals is slow, and the first write delays a failover.
     if (written == null || !seen.equals(written)) {
-      file.write(seen);
-      written = seen;
+      written =
+          denials.during(
+              file.file(),
+              () -> {
+                file.write(seen);
+                return seen;
+              });
     }
   }
 }

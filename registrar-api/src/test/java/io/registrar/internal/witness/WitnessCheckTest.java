@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.RegistryLoss;
 import io.registrar.RegistryState;
 import io.registrar.Witness;
+import io.registrar.disk.internal.Denials;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
@@ -26,12 +27,12 @@ class WitnessCheckTest {
 
   @Test
   void onlyALaterStateOfTheSameActiveRegistryIsRecorded() throws Exception {
-    check().saw(header, 1, 5);
-    check().saw(header, 1, 7);
+    check().saw(header, 1, 5, Denials.REPORT);
+    check().saw(header, 1, 7, Denials.REPORT);
 
-    check().saw(header, 1, 6);
-    check().saw(RegistryHeader.founding(1), 1, 8);
-    check().saw(header.as(RegistryState.IMPORTING, ""), 1, 9);
+    check().saw(header, 1, 6, Denials.REPORT);
+    check().saw(RegistryHeader.founding(1), 1, 8, Denials.REPORT);
+    check().saw(header.as(RegistryState.IMPORTING, ""), 1, 9, Denials.REPORT);
 
     assertThat(recorded()).isEqualTo(new RegistryLoss(header.registry(), 1, 7));
   }
@@ -39,9 +40,9 @@ class WitnessCheckTest {
   @Test
   void aSlowReaderDoesNotSetItBack() throws Exception {
     WitnessCheck slow = check();
-    check().saw(header, 1, 7);
+    check().saw(header, 1, 7, Denials.REPORT);
 
-    slow.saw(header, 1, 6);
+    slow.saw(header, 1, 6, Denials.REPORT);
 
     assertThat(slow.sawMove(header, THERE, 1, 6)).contains("could not be updated");
     assertThat(recorded().version()).isEqualTo(7);
@@ -62,7 +63,7 @@ class WitnessCheckTest {
 
   @Test
   void theMoveOfARolledBackRegistryIsNotRecorded() throws Exception {
-    check().saw(header, 1, 7);
+    check().saw(header, 1, 7, Denials.REPORT);
 
     assertThat(check().sawMove(header, THERE, 1, 6)).contains("another or a later registry");
     assertThat(recorded().version()).isEqualTo(7);
@@ -73,7 +74,7 @@ class WitnessCheckTest {
     check().requireWritable();
     assertThat(work).isEmptyDirectory();
 
-    check().saw(header, 1, 7);
+    check().saw(header, 1, 7, Denials.REPORT);
     assertThat(recorded().version()).isEqualTo(7);
   }
 

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.Denials;
 import io.registrar.disk.internal.Presence;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.log.internal.consensus.ForcedRecovery;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -100,9 +100,9 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
     write(fresh, recovery.alone(ensemble, entropy));
     note(fresh.resolve(NOTE), ensemble, old);
     DurableNames.sync(fresh);
-    Files.move(home, old, StandardCopyOption.ATOMIC_MOVE);
+    Denials.RETRY.move(home, old);
     try {
-      Files.move(fresh, home, StandardCopyOption.ATOMIC_MOVE);
+      Denials.RETRY.move(fresh, home);
       DurableNames.sync(home.resolveSibling("."));
     } catch (IOException e) {
       throw new IOException(

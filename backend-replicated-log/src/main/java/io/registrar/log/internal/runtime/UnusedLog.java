@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.Denials;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.port.IncompatibleStoreException;
@@ -10,9 +11,7 @@ import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,11 +41,11 @@ public final class UnusedLog {
       return;
     }
     // First, because this file without its log would mean that a log was lost.
-    if (Files.deleteIfExists(options.memory())) {
+    if (Denials.RETRY.deleteIfExists(options.memory())) {
       DurableNames.sync(options.memory().toAbsolutePath().resolveSibling("."));
     }
     Path aside = SurvivingLog.unusedSibling(home, "set-aside");
-    Files.move(home, aside, StandardCopyOption.ATOMIC_MOVE);
+    Denials.RETRY.move(home, aside);
     DurableNames.sync(home.resolveSibling("."));
     LOG.warn(
         "an empty log of one member was in the way of joining the others; it is now {}", aside);

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.storage;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.Denials;
 import io.registrar.disk.internal.DirectoryHandle;
 import io.registrar.disk.internal.LockWatch;
 import io.registrar.disk.internal.OpenedDirectory;
@@ -10,7 +11,6 @@ import io.registrar.log.internal.port.IncompatibleStoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -133,10 +133,7 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
     int number = lastSetAside(home).orElse(0) + 1;
     current.reopenAfter(
         () -> {
-          Files.move(
-              home.resolve(CURRENT),
-              home.resolve(SET_ASIDE + number),
-              StandardCopyOption.ATOMIC_MOVE);
+          Denials.RETRY.move(home.resolve(CURRENT), home.resolve(SET_ASIDE + number));
           makeCurrent(home);
         });
   }
