@@ -1,6 +1,7 @@
 package io.registrar.server.master;
 
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,10 @@ final class SighupHandler {
 
   /** Runs the task on a new thread for each SIGHUP. */
   static void install(Runnable task) {
+    install("HUP", task);
+  }
+
+  static void install(String name, Runnable task) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
           if (method.getName().equals("handle")) {
@@ -26,14 +31,17 @@ final class SighupHandler {
         };
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
+      Object hangUp;
+      try {
+        hangUp = signal.getConstructor(String.class).newInstance(name);
+      } catch (InvocationTargetException unknown) {
+        return; // this system has no such signal, as Windows has none
+      }
       Class<?> type = Class.forName("sun.misc.SignalHandler");
       Object signalHandler =
           Proxy.newProxyInstance(
               SighupHandler.class.getClassLoader(), new Class<?>[] {type}, handler);
-      Object before =
-          signal
-              .getMethod("handle", signal, type)
-              .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), signalHandler);
+      Object before = signal.getMethod("handle", signal, type).invoke(null, hangUp, signalHandler);
       // The JVM installs no handler for a signal that the process was started to ignore.
       if (type.getField("SIG_IGN").get(null).equals(before)) {
         LOG.warn(
