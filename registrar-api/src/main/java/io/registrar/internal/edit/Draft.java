@@ -166,8 +166,7 @@ public final class Draft {
       requireRunning();
       RecordKey key = stored.key();
       // Moving the record onto its own key keeps only its bytes, as if read from storage, so that
-      // its
-      // unknown fields are preserved.
+      // its unknown fields are preserved.
       records = records.without(key).with(Verbatim.typeOf(key), stored.value()).withMoved(key, key);
       changed.add(key);
     }
