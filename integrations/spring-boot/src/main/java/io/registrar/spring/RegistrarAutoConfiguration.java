@@ -89,6 +89,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     LeaderElector elector = elector();
     RegistrarProperties given = context.getBean(RegistrarProperties.class);
     listeners = context.getBeanProvider(LeaderListener.class).orderedStream().toList();
+    ScopedListeners.warnOf(listeners);
     try {
       if (!given.admin().isEmpty()) {
         AdminOpening.open(elector, given.admin(), context);
