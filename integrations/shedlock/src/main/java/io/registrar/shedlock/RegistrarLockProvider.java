@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>Locks are records, and hold across a failover. They are timed by monotonic clocks alone, so a
- * wrong time of day neither frees nor prolongs one. Time in which no instance runs does not count.
+ * wrong time of day neither frees nor prolongs one. Time in which no instance runs does not count,
+ * so after a restart a long {@code lockAtLeastFor} can skip the next run, and nothing is logged.
  *
  * <p>Only the leader grants, extends and releases. A leader that stops or hands over grants no
  * more, and waits up to 15 seconds for its runs. If an instance loses the lead, its run goes on, an

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the schedules of {@link LockRulesTest} do not reach. */
@@ -61,6 +62,22 @@ class LockCasesTest {
     assertThat(term.registry().version() - before).isEqualTo(5);
     assertThat(term.registry().get(StoredLock.TYPE, "a").orElseThrow().millisLeft())
         .isEqualTo(300_000);
+  }
+
+  /** A method is due each minute, and all instances are down for ten seconds between two runs. */
+  @ParameterizedTest
+  @CsvSource({"50, 45, false", "50, 4, false", "5, 45, true", "5, 4, true"})
+  void aRestartCanHoldALockForItsWholeLockAtLeastForAgain(int atLeast, int stop, boolean nextRuns)
+      throws Exception {
+    pair.pass(3_600_000);
+    pair.leader().lock("a", ofMinutes(10), ofSeconds(atLeast)).orElseThrow().unlock();
+    pair.pass(stop * 1_000L);
+    pair.leader().look();
+    pair.restart(pair.instances);
+    pair.pass(10_000); // the new processes have not read the record yet
+    pair.leader().look();
+    pair.pass((50 - stop) * 1_000L);
+    assertThat(lock("a").isPresent()).isEqualTo(nextRuns);
   }
 
   @Test
