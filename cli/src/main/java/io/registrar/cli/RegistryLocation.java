@@ -9,6 +9,7 @@ import io.registrar.RegistryReader;
 import io.registrar.Witness;
 import io.registrar.disk.FlagLine;
 import io.registrar.disk.internal.Directories;
+import io.registrar.disk.internal.RepeatedFlag;
 import io.registrar.internal.Causes;
 import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
@@ -36,6 +37,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -89,9 +91,13 @@ public final class RegistryLocation {
     CommandSpec spec = CommandSpec.create().name(flagsFile.toString());
     RegistryLocation place = neededBy(spec, catalog);
     try {
-      List<String> flags =
+      List<FlagLine> lines =
           FlagLine.in(flagsFile).stream()
               .filter(line -> spec.optionsMap().containsKey("--" + line.name()))
+              .toList();
+      RepeatedFlag.among(lines, Optional::of).forEach(flag -> warn(flag, spec));
+      List<String> flags =
+          lines.stream()
               .map(line -> "--" + line.name() + "=" + line.value())
               .collect(Collectors.toCollection(ArrayList::new));
       if (!flags.isEmpty() && flags.stream().noneMatch(flag -> flag.startsWith("--registry="))) {
@@ -106,6 +112,17 @@ public final class RegistryLocation {
     } catch (ParameterException e) {
       throw new CannotRunException(flagsFile + ": " + e.getMessage(), e);
     }
+  }
+
+  private static void warn(RepeatedFlag flag, CommandSpec spec) {
+    List<String> origins = flag.origins();
+    // Picocli refuses a repeated option, unless it is in a group, as those of the storages are.
+    String here =
+        spec.findOption("--" + flag.name()).group() == null
+            ? "refuses the file"
+            : "takes " + origins.get(origins.size() - 1);
+    String effect = "a master takes " + origins.get(0) + ", but this command " + here;
+    LoggerFactory.getLogger(RegistryLocation.class).warn("{}", flag.message(effect));
   }
 
   /** Declares the flags for a verb whose storage is optional. */

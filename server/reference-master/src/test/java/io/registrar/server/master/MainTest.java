@@ -156,6 +156,29 @@ class MainTest {
   }
 
   @Test
+  void repeatedFlagsAreNamedWithTheirLinesAndNoValue() throws Exception {
+    String text =
+        """
+        jdbc_url=jdbc:postgresql://db/r?password=secret
+        --jdbc-url = jdbc:postgresql://db/r?password=secret2
+        jdbc_url=
+        quorum=1
+        log_quorum=1
+        port=1
+        port=2
+        log_level=error
+        """;
+    Path file = Files.writeString(directory.resolve("flags"), text);
+    // The warnings must get out even if the master ends at once.
+    assertThat(start("--flags_file=" + file, "--port=0", "--registry=none").waitFor()).isNotZero();
+    assertThat(said().replace(" of " + file, ""))
+        .contains("jdbc_url is on line 1 and on line 2 and on line 3; only line 1 counts")
+        .contains("log_quorum is on line 4 and on line 5; only line 4 counts")
+        .contains("port is on line 6 and on line 7; none of them counts")
+        .doesNotContain("secret", "log_level");
+  }
+
+  @Test
   void eachLineOfAStackTraceHasThePriority() {
     assertThat(JournalEncoder.prefixed(4, "failed\n\tat A\n<0>text\n"))
         .isEqualTo("<4>failed\n<4>\tat A\n<4><0>text\n");

@@ -38,9 +38,13 @@ final class FlagTexts implements OptionTexts {
     given.put(option.name(), text);
   }
 
-  /** Whether there is a flag of this name. */
-  boolean knows(String name) {
-    return known.containsKey(name);
+  /** The name of the flag that has this name or alias; empty if there is none. */
+  Optional<String> ownName(String name) {
+    return Optional.ofNullable(known.get(name)).map(StorageOption::name);
+  }
+
+  boolean isSet(String ownName) {
+    return given.containsKey(ownName);
   }
 
   @Override

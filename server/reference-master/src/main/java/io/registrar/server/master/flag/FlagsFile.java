@@ -1,18 +1,28 @@
 package io.registrar.server.master.flag;
 
 import io.registrar.disk.FlagLine;
+import io.registrar.disk.internal.RepeatedFlag;
 import io.registrar.internal.Causes;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /** Reads one {@code name=value} per line; {@code --} is optional and {@code #} starts a comment. */
 final class FlagsFile {
   private FlagsFile() {}
 
   static void read(Path file, FlagTexts into) throws UsageException {
-    for (FlagLine line : lines(file)) {
+    List<FlagLine> lines = lines(file);
+    for (RepeatedFlag flag : RepeatedFlag.among(lines, into::ownName)) {
+      String effect =
+          into.isSet(flag.name())
+              ? "none of them counts, because the command line or the environment sets it"
+              : "only " + flag.origins().get(0) + " counts";
+      LoggerFactory.getLogger(FlagsFile.class).warn("{}", flag.message(effect));
+    }
+    for (FlagLine line : lines) {
       readLine(line, into);
     }
   }
@@ -29,7 +39,7 @@ final class FlagsFile {
     if (name.equals(MasterFlags.FLAGS_FILE.name())) {
       throw new UsageException(origin + " names another flags file; only one is allowed", null);
     }
-    if (!into.knows(name)) {
+    if (into.ownName(name).isEmpty()) {
       throw new UsageException(
           origin + " has an unknown flag '" + line.written() + "'; --help lists the flags", null);
     }
