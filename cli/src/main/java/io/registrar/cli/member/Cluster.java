@@ -1,6 +1,7 @@
 package io.registrar.cli.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.registrar.cli.inspect.Cells;
 import io.registrar.internal.standing.LostDisks;
@@ -132,6 +133,16 @@ record Cluster(List<MasterReport> masters) {
 
   JsonNode backup() {
     return best().path("backup");
+  }
+
+  /** The masters that say this of the last backup's file. One that lags speaks of an older file. */
+  List<String> sayingBackupIsHere(boolean here) {
+    return masters.stream()
+        .filter(it -> it.status().at("/backup/at").equals(backup().path("at")))
+        .filter(it -> it.status().at("/backup/here").equals(BooleanNode.valueOf(here)))
+        .map(MasterReport::address)
+        .distinct()
+        .toList();
   }
 
   /** By how much a master's clock is ahead of the leader's. */

@@ -106,10 +106,25 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
     out.println(
         "last backup: "
             + (backup.has("at")
-                ? backup.get("at").asText() + ", version " + backup.path("version").asLong()
+                ? backup.get("at").asText()
+                    + ", version "
+                    + backup.path("version").asLong()
+                    + Cells.printable(placeOfBackup())
                 : backup.has("intervalSeconds")
                     ? "none yet"
                     : "none; set backup_dir to enable backups"));
+  }
+
+  /** The registry records a backup, but only the master that wrote it has the file. */
+  private String placeOfBackup() {
+    List<String> having = cluster.sayingBackupIsHere(true);
+    if (!having.isEmpty()) {
+      return ", in the backup_dir of " + String.join(" and ", having);
+    }
+    List<String> lacking = cluster.sayingBackupIsHere(false);
+    return ", but its file was not "
+        + (lacking.isEmpty() ? "looked for" : "found at " + String.join(" or ", lacking))
+        + "; look on the leader of that time, or run 'registrar snapshot save'";
   }
 
   private static String holding(MasterReport master) {

@@ -135,6 +135,35 @@ class StatusVerbTest {
         .hasSize(6);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "false, true, 0, in the backup_dir of SECOND",
+    "false, false, 0, but its file was not found at FIRST or SECOND;",
+    "false, true, 3600, but its file was not found at FIRST;",
+    ", , 0, but its file was not looked for;"
+  })
+  void theLastBackupIsShownWithItsPlace(Boolean atLeader, Boolean atStandby, int lag, String said)
+      throws Exception {
+    String first = masters.start(leader);
+    String second = masters.start(standby);
+    Instant at = Instant.now();
+    leader.to(
+        "GET /status",
+        leading(first, second, "healthy", 88, 50, Duration.ZERO)
+            .replaceFirst("'backup':[^}]*},", backup(at, atLeader)));
+    standby.to(
+        "GET /status",
+        standingBy(first, second, at)
+            .replace("'disks'", backup(at.minusSeconds(lag), atStandby) + "'disks'"));
+    assertThat(masters.run(new StatusVerb(), "--master=" + first)).as(masters.printed()).isZero();
+    assertThat(masters.printed())
+        .contains("version 8, " + said.replace("FIRST", first).replace("SECOND", second));
+  }
+
+  private static String backup(Instant at, Boolean here) {
+    return "'backup':{'version':8,'at':'" + at + (here == null ? "'" : "','here':" + here) + "},";
+  }
+
   @Test
   void aBackupDatedInTheFutureIsReported() throws Exception {
     String first = masters.start(leader);

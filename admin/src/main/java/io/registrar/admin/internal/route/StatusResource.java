@@ -26,6 +26,7 @@ import io.registrar.snapshot.LastBackup;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
 import io.registrar.spi.UnavailableException;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileStore;
@@ -161,6 +162,12 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
       if (last.isPresent()) {
         json.writeStringField("at", last.get().at().toString());
         json.writeNumberField("version", last.get().version());
+        Optional<Path> directory = settings.retention().backups().map(BackupOptions::directory);
+        if (directory.isPresent()) {
+          // The record has another master's path, which need not be a valid Path here.
+          String name = last.get().file().replaceFirst("(?s).*[/\\\\]", "");
+          json.writeBooleanField("here", new File(directory.get().toFile(), name).isFile());
+        }
       }
       json.writeEndObject();
     }

@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.spi.StorageCatalog;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +51,29 @@ class StatusTest {
         assertThat(either.path("leader").asText()).isEqualTo(first.address().toString());
       }
     }
+  }
+
+  @Test
+  void aMasterSaysWhetherItHasTheLastBackup(@TempDir Path own, @TempDir Path other)
+      throws Exception {
+    StorageCatalog storages = StorageCatalog.of(List.of(new ElectingProvider()));
+    try (RunningMaster first =
+            RunningMaster.start(storages, "--registry=electing", "--backup_dir=" + own)
+                .awaitLeads();
+        RunningMaster second =
+            RunningMaster.start(storages, "--registry=electing", "--backup_dir=" + other)) {
+      await().atMost(SOON).until(() -> hasBackup(first).equals("true"));
+      await().atMost(SOON).until(() -> hasBackup(second).equals("false"));
+      try (Stream<Path> files = Files.list(own)) {
+        Path file = files.findAny().orElseThrow();
+        Files.move(file, other.resolve(file.getFileName()));
+      }
+      assertThat(List.of(hasBackup(first), hasBackup(second))).containsExactly("false", "true");
+    }
+  }
+
+  private static String hasBackup(RunningMaster master) throws Exception {
+    return master.get("/status").json().at("/backup/here").asText();
   }
 
   @Test
