@@ -196,7 +196,7 @@ class RecoveryTest {
     try (Registrar registrar = Registrar.recover(old, options().build())) {
       admit(registrar, "a4");
     }
-    assertRefused("has been rolled back");
+    assertRefused("has been rolled back", "settings and mounts", "restore", "accept-loss");
   }
 
   @Test
@@ -334,10 +334,11 @@ class RecoveryTest {
     assertThat(registrar.registry().get(Agent.TYPE, id)).isPresent();
   }
 
-  private void assertRefused(String reason) {
+  private void assertRefused(String... inOrder) {
     assertThatThrownBy(() -> Registrar.recover(storage, options().build()))
         .isInstanceOf(RecoveryException.class)
-        .hasMessageContaining(reason);
+        .message()
+        .containsSubsequence(inOrder);
   }
 
   private void tamper(RecordKey key, String value) throws Exception {

@@ -52,9 +52,10 @@ final class HighWaterMark {
                 + epoch
                 + ", version "
                 + version
-                + " there. A standby without the last commits was promoted, or a backup restored:"
-                + " restore the later state. If you cannot, restart the master; it then reports what"
-                + " was lost, and how to accept that loss");
+                + " there. First check that this address still leads to the primary, not to a copy."
+                + " If it does, a standby without the last commits was promoted, or a backup"
+                + " restored: restore the later state. If you cannot, restart the master; it then"
+                + " reports what was lost, and how to accept that loss");
       }
       return head;
     }

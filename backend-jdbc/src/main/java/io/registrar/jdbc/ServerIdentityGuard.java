@@ -216,7 +216,8 @@ final class ServerIdentityGuard {
         + systemId
         + ", and this is the system "
         + server.systemId()
-        + ": another server, or a copy. If it was moved here on purpose, and no master uses the"
+        + ": another server, or a copy. First check the URL."
+        + " If it was moved here on purpose, and no master uses the"
         + " other any more, ";
   }
 

@@ -81,7 +81,11 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
         return;
       }
       throw refused(
-          host + " may be the old primary: " + SqlFailures.reason(e) + "; stop that server first");
+          host
+              + " may be the old primary: "
+              + SqlFailures.reason(e)
+              + "; check the URL, the login and the TLS settings;"
+              + " only if it is the old primary, stop that server first");
     }
     try (BoundedConnection connection = database.bound(login)) {
       long system = login.server().systemId();
@@ -91,7 +95,11 @@ record SystemAcceptance(Database database, long old, long next, Deadline deadlin
       }
       if (system == old || system == 0) {
         String is = system == old ? " answers as" : " hides its system identifier, and may be";
-        throw refused(host + is + " the old primary: stop that server first");
+        throw refused(
+            host
+                + is
+                + " the old primary: check the URL, and that the old system's number comes first;"
+                + " only if it is the old primary, stop that server first");
       }
       Optional<ServerReplacements.Successor> rival =
           connection.call(deadline, raw -> successions.of(old, raw)).stream()

@@ -112,7 +112,9 @@ class ServerIdentityGuardTest {
       var starting =
           new ServerIdentityGuard("registry", accepted, OptionSpelling.FLAGS, Optional.empty());
       assertThatThrownBy(() -> starting.expect(head(7, 2), server(8, 2)))
-          .hasMessageContaining("was last written on the system 7");
+          .message()
+          .containsSubsequence(
+              "was last written on the system 7", "First check the URL", "on purpose");
     }
     assertThatThrownBy(() -> following().expect(head(7, 2), server(8, 2)))
         .isInstanceOfSatisfying(

@@ -312,7 +312,8 @@ class StartupErrorsTest {
             .hasMessageContaining("was set back");
         assertThatThrownBy(() -> TestDatabase.lead(leading))
             .isInstanceOf(DamagedException.class)
-            .hasMessageContaining("was set back");
+            .message()
+            .containsSubsequence("was set back", "leads to the primary", "restore the later");
       }
     }
   }

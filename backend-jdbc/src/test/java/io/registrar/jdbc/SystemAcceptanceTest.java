@@ -108,8 +108,9 @@ class SystemAcceptanceTest {
 
   @Test
   void anOldPrimaryThatAnswersPreventsTheAcceptance() throws Exception {
-    assertRefused(() -> accept(old, next, old, next), "answers as the old primary: stop");
-    assertRefused(() -> accept(old, next, next, old), "answers as the old primary: stop");
+    assertRefused(() -> accept(old, next, old, next), "answers as the old primary: check the URL");
+    assertRefused(
+        () -> accept(old, next, next, old), "comes first; only if it is the old primary, stop");
     assertThatThrownBy(() -> open(next))
         .isInstanceOf(IncompatibleException.class)
         .matches(TurnedAway::explains, "lets an elector that reopens wait")
@@ -121,7 +122,10 @@ class SystemAcceptanceTest {
     TestDatabase admin = new TestDatabase(old, "postgres");
     admin.sql("alter database " + NAME + " allow_connections false");
     try {
-      assertRefused(() -> accept(old, next, old, next), "may be the old primary");
+      assertThatThrownBy(() -> accept(old, next, old, next))
+          .isInstanceOf(IncompatibleException.class)
+          .message()
+          .containsSubsequence("may be the old primary", "check the URL, the login", "stop that");
     } finally {
       admin.sql("alter database " + NAME + " allow_connections true");
     }

@@ -64,7 +64,11 @@ final class StoreDirectory {
         throw new IOException(file + " could not be examined", e);
       }
       throw new IncompatibleException(
-          file + " is not a directory; move it aside, or choose another " + root.option(), e);
+          file
+              + " is not a directory; check "
+              + root.option()
+              + ", and that the volume behind a link is mounted; otherwise move it aside",
+          e);
     }
   }
 

@@ -106,8 +106,9 @@ record StoreOpener(OpenStore store, HeadEntry head) {
             directory
                 + " is in use: another program holds LevelDB's LOCK there ("
                 + message
-                + "); stop it, or choose another "
-                + pathOption,
+                + "); if that is another program's store, choose another "
+                + pathOption
+                + "; otherwise stop it",
             e);
       }
       if (UNSEEN.matcher(message).find()) {

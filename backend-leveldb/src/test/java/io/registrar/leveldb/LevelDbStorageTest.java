@@ -141,7 +141,8 @@ class LevelDbStorageTest {
         Engines.choose(EngineChoice.NATIVE, OptionSpelling.FLAGS).open(TestStores.files(work))) {
       assertThatThrownBy(() -> TestStores.open(work))
           .isInstanceOf(InUseException.class)
-          .hasMessageContaining("another program holds LevelDB's LOCK");
+          .message()
+          .containsSubsequence("another program holds LevelDB's LOCK", "choose another", "stop it");
     }
     assertThatThrownBy(() -> openFailing("Unable to acquire lock on '/registry.db/LOCK'"))
         .isInstanceOf(InUseException.class);
@@ -193,7 +194,8 @@ class LevelDbStorageTest {
     Files.writeString(work.resolve("registry.leveldb"), "a file");
     assertThatThrownBy(() -> TestStores.open(work))
         .isInstanceOf(IncompatibleException.class)
-        .hasMessageContaining("not a directory");
+        .message()
+        .containsSubsequence("not a directory", "is mounted", "move it aside");
   }
 
   @Test

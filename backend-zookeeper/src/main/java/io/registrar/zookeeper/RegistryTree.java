@@ -231,7 +231,8 @@ final class RegistryTree {
                 + parent
                 + "/"
                 + child
-                + " does not belong to the registry; delete it");
+                + " does not belong to the registry; if another registry or program keeps its"
+                + " data there, move that to another path first; then delete it");
       }
     }
   }

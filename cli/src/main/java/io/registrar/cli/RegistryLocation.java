@@ -208,9 +208,10 @@ public final class RegistryLocation {
           : provider.open(settings(provider, workDirectory), TIMEOUT);
     } catch (InUseException e) {
       throw new CannotRunException(
-          "the storage is in use: "
+          "the storage is in use: to query its master, use --master=URL; only to work on its"
+              + " files, stop that master first ("
               + e.getMessage()
-              + "; stop that master first, or, to query it, use --master=URL",
+              + ")",
           e);
     } catch (StorageException | IllegalArgumentException e) {
       throw cannotOpen(provider, e);

@@ -84,7 +84,7 @@ class SnapshotCommandTest {
     try (Storage running = LevelDbMaster.open(old)) {
       assertThat(running.capabilities()).isNotEmpty();
       assertThat(terminal.fail(ExitStatus.CANNOT_RUN, "snapshot", "save", file, LEVELDB, there))
-          .contains("in use", "--master=URL");
+          .containsSubsequence("in use", "--master=URL", "stop that master");
     }
     assertThat(terminal.fail(ExitStatus.CANNOT_RUN, "snapshot", "save", file, LEVELDB))
         .contains("--work_dir=PATH is needed");

@@ -100,7 +100,8 @@ final class FirstLeadGuard {
                 + spelling.of("log_members")
                 + " answers that it holds no other log: "
                 + String.join("; ", obstacles)
-                + ". Start those that are down. Keep one log only: on the other members, stop the"
+                + ". First check that these addresses are not another cluster's."
+                + " Start those that are down. Keep one log only: on the other members, stop the"
                 + " master, move aside its replicated_log directory and .ensemble file, and start"
                 + " it; once a master leads, run 'registrar member promote' for each. If they are"
                 + " gone for good, start this master with "

@@ -50,7 +50,10 @@ final class LogMembers {
     if (now.at(member).isPresent()) {
       // The command 'member add' knows this refusal by its words up to the semicolon.
       throw new UnavailableException(
-          "member " + id + " is already a voter; remove it first, or choose another id");
+          "member "
+              + id
+              + " is already a voter; choose another id for a new member, or use 'member move'"
+              + " for a new address; only to replace it, remove it first");
     }
     if (log.peers().listening().isEmpty()) {
       throw new UnavailableException(

@@ -189,8 +189,8 @@ final class ReplicaReadiness {
   private static String explain(StopReason reason, OptionSpelling spelling) {
     return switch (reason) {
       case REPLACED ->
-          "a replica with another disk has replaced it; start it on an empty directory to"
-              + " rejoin";
+          "a replica with another disk has replaced it; if that one is still in use, leave this one"
+              + " stopped; otherwise start it on an empty directory to rejoin";
       case REMOVED ->
           "it was removed from the membership; to rejoin, move away its directory, start"
               + " it, and promote it";
@@ -211,6 +211,7 @@ final class ReplicaReadiness {
               + spelling.of("log_members");
       case LOST_ALONE ->
           "it is the only member, and its log is gone. If its volume is not mounted, mount it."
+              + " If its work directory is mistyped, correct that."
               + " Otherwise restore its directory from a backup, or, to begin a new log, leave out "
               + spelling.of("log_auto_initialize")
               + "=false, and move away that directory and its .ensemble file";

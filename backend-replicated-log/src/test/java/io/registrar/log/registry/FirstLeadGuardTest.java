@@ -74,7 +74,8 @@ class FirstLeadGuardTest {
     assertWaits(first, at(2) + " holds another log", at(3) + " does not answer", "--log_listen");
     assertThatThrownBy(() -> second.election().campaign(new Candidate("m", ""), BRIEFLY))
         .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining(at(1) + " holds another log");
+        .message()
+        .containsSubsequence(at(1) + " holds another log", "another cluster's", "move aside");
   }
 
   /** A moved log overrules only an older one of several voters, which cannot be its copy. */

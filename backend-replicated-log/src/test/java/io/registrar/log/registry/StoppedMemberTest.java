@@ -100,7 +100,8 @@ class StoppedMemberTest {
       assertThatThrownBy(() -> ReplicatedLogStorageProvider.open(alone, OptionSpelling.FLAGS, CALL))
           .isInstanceOf(DamagedException.class)
           .hasMessageEndingWith(
-              "its log is gone. If its volume is not mounted, mount it. Otherwise restore its"
+              "its log is gone. If its volume is not mounted, mount it. If its work"
+                  + " directory is mistyped, correct that. Otherwise restore its"
                   + " directory from a backup, or, to begin a new log, leave out"
                   + " --log_auto_initialize=false, and move away that directory and its .ensemble"
                   + " file");

@@ -44,7 +44,9 @@ record Cluster(List<MasterReport> masters) {
           leaders.size()
               + " masters claim to be the leader: "
               + String.join(", ", leaders.values())
-              + "; stop all but the one whose records you keep, and delete nothing");
+              + "; check that --master lists only one cluster, and ask again, since the lead may"
+              + " just have changed. If it stays so, stop all but the one whose records you"
+              + " keep, and delete nothing");
     }
     if (registries.size() > 1) {
       splits.add(
@@ -54,9 +56,10 @@ record Cluster(List<MasterReport> masters) {
               + registries.entrySet().stream()
                   .map(each -> each.getKey() + " at " + String.join(" and ", each.getValue()))
                   .collect(Collectors.joining(", "))
-              + "; check their storage options, and that their volumes are mounted. Compare their"
-              + " records in 'registrar status', stop the masters of all but the one that you keep,"
-              + " and delete nothing");
+              + "; check that --master lists only one cluster."
+              + " Then check their storage options, and that their volumes are mounted. Compare"
+              + " their records in 'registrar status', stop the masters of all but the one that"
+              + " you keep, and delete nothing");
     }
     return splits;
   }

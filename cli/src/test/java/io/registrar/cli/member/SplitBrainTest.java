@@ -33,6 +33,7 @@ class SplitBrainTest {
     assertThat(masters.run(new StatusVerb(), both)).isEqualTo(PROBLEM);
     assertThat(masters.printed())
         .startsWith("problem: 2 masters claim to be the leader")
+        .containsSubsequence("lists only one cluster", "stop all but")
         .containsOnlyOnce("problem: ");
     assertThat(masters.run(new MemberVerb(), "list", "--check", both)).isEqualTo(PROBLEM);
     assertThat(masters.printed()).startsWith("problem: 2 masters claim to be the leader");
@@ -45,7 +46,8 @@ class SplitBrainTest {
         "{'state':'standby','storage':{'id':'b','version':52,'epoch':3,'records':51}}");
     assertThat(masters.run(new StatusVerb(), both)).isEqualTo(PROBLEM);
     assertThat(masters.printed())
-        .contains("volumes are mounted", "delete nothing")
+        .containsSubsequence(
+            "only one cluster", "volumes are mounted", "stop the", "delete nothing")
         .containsPattern("(?m)^  at http\\S+: registry a$")
         .containsPattern("(?m)^  at http\\S+: registry b, version 52, epoch 3, 51 records$");
   }

@@ -65,7 +65,8 @@ public final class WitnessCheck {
             + witness.file()
             + "); check the storage's settings"
             + AND_NAME
-            + ". If another machine has the registry on its disk, join its"
+            + ", and that its volume is mounted."
+            + " If another machine has the registry on its disk, join its"
             + " replicated log as a member; no other local storage can be shared. If the registry"
             + " is lost, run 'registrar snapshot restore --replace'. For a new, empty registry, use a new work"
             + " directory",
@@ -92,7 +93,8 @@ public final class WitnessCheck {
               + " as it was at "
               + position(origin.version(), origin.epoch())
               + butSeen(seen)
-              + ": the commits acknowledged in between would be lost; restore a later snapshot, or ";
+              + ": the commits acknowledged in between would be lost; if the original still"
+              + " exists, point this master to it; otherwise restore a later snapshot, or ";
     } else if (seen.registry().equals(header.registry())) {
       found =
           "the storage has been rolled back: it "
@@ -104,7 +106,8 @@ public final class WitnessCheck {
               + "is at "
               + position(version, epoch)
               + butSeen(seen)
-              + "; restore the newer storage, or ";
+              + "; check that the storage's settings and mounts do not lead to an old copy;"
+              + " otherwise restore the newer storage, or ";
     } else if (witness.isSameBackend(seen)) {
       found =
           holds(header)
@@ -114,7 +117,8 @@ public final class WitnessCheck {
               + witness.file()
               + "); point it to the right storage"
               + AND_NAME
-              + ", or, only if that registry is lost for good, ";
+              + ", and check that the work directory is this master's own,"
+              + " or, only if that registry is lost for good, ";
     } else {
       found = witness.describeMismatch(seen) + ", or, only if they are lost for good, ";
     }

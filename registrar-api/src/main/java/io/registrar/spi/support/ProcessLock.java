@@ -50,8 +50,9 @@ public final class ProcessLock implements AutoCloseable {
               : store
                   + " is in use by "
                   + e.holder().orElse("another process")
-                  + "; stop that process, or choose another "
-                  + flag,
+                  + "; for a separate registry, choose another "
+                  + flag
+                  + "; otherwise stop that process",
           e);
     } catch (IOException e) {
       throw new UnavailableException(

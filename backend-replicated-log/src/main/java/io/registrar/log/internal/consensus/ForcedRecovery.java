@@ -50,9 +50,10 @@ public final class ForcedRecovery {
       throw new IllegalArgumentException(
           restored.joined.flatMap(DurableRecord.Joined::ensemble).isPresent()
               ? "the member's log was set aside or lost, or its disk is new, and it has not"
-                  + " fetched a copy; use the log of another member, or if none has one, restore a"
-                  + " backup"
-              : "it holds no entries; use the log of another member, or if there was a log and"
+                  + " fetched a copy; check the path, and that its volume is mounted; otherwise"
+                  + " use the log of another member, or if none has one, restore a backup"
+              : "it holds no entries; check the path, and that its volume is mounted; otherwise"
+                  + " use the log of another member, or if there was a log and"
                   + " none has it now, restore a backup");
     }
     this.member = known;

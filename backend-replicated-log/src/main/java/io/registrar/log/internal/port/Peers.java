@@ -16,7 +16,8 @@ import java.util.Set;
 public interface Peers {
   /** What to do about {@link #ofOtherLogs}. No member can know which log is the one to keep. */
   String OTHER_LOG_ADVICE =
-      "each log can have a leader of its own, and the one that leads may lack your records. Another"
+      "each log can have a leader of its own, and the one that leads may lack your records. First"
+          + " check that no member's address or work directory is mistyped. Otherwise, another"
           + " log comes from a start on a volume that was not mounted, from 'registrar log recover',"
           + " from a restore or move, or from masters that ran alone. Check the mounts, and compare"
           + " each master's registry, version and number of records in 'registrar status', with all"

@@ -16,7 +16,7 @@ final class LossAdvice {
   /** A bare mount point looks like a new disk, and the old log would return at the next boot. */
   private static final String MOUNTS =
       "First check that each volume is mounted; if one is not, stop its master, mount it, and"
-          + " start the master again.";
+          + " start the master again. A mistyped work directory looks the same.";
 
   private LossAdvice() {}
 

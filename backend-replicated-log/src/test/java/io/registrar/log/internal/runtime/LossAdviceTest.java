@@ -21,7 +21,7 @@ class LossAdviceTest {
   void theMountsComeBeforeAnyStepThatGivesADiskUp(Finding finding) {
     String advice = advice(new Loss(finding, TWO, ONE, ONE));
     assertThat(advice).containsOnlyOnce("First check that each volume is mounted");
-    assertThat(advice.substring(0, advice.indexOf("mounted")))
+    assertThat(advice.substring(0, advice.indexOf("mistyped work directory")))
         .doesNotContain("runbook", "backup", "gone for good");
   }
 

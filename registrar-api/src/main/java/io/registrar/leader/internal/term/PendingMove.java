@@ -66,7 +66,9 @@ public final class PendingMove {
           .orElseThrow(
               () ->
                   new UnavailableException(
-                      "this master cannot win the target's election; stop any master that leads there."
+                      "this master cannot win the target's election; first check the"
+                          + " target's settings and registry name, since another cluster may"
+                          + " use it. If they are right, stop any master that leads there."
                           + " If it is a log that the registry has once left, move that log's directory aside on every master."
                           + " If it is a ZooKeeper whose last leader crashed, clear that lease as in docs/zookeeper.md"))
           .resign();

@@ -129,7 +129,8 @@ final class OwnedDirectory implements AutoCloseable {
               + path
               + " is in use by another master, process "
               + holder
-              + "; stop that one first, or give another directory",
+              + "; for a second master, give another directory;"
+              + " to replace that one, stop it first",
           e);
     }
   }

@@ -35,6 +35,7 @@ class OwnedDirectoryTest {
       assertThatExceptionOfType(CannotStartException.class).isThrownBy(() -> take(directory));
       assertThat(takenByAnotherProcess())
           .contains(held.path() + " is in use by another master, process ")
+          .containsSubsequence("give another directory", "stop it")
           .contains(String.valueOf(ProcessHandle.current().pid()));
     }
   }

@@ -19,7 +19,8 @@ class RepeatedMemberChangeTest {
           .contains("member 1 is already a voter at", "nothing had to be done");
       LogMasters.Result elsewhere = masters.tryCommand("add", "1@" + masters.address(2));
       assertThat(elsewhere.status()).isNotZero();
-      assertThat(elsewhere.text()).contains("member 1 is already a voter; remove it first");
+      assertThat(elsewhere.text())
+          .containsSubsequence("member 1 is already a voter; choose another id", "remove it first");
       assertThat(masters.command("remove", "44"))
           .contains("there is no member 44")
           .doesNotContain("no longer a voter");
