@@ -7,6 +7,7 @@ import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.admin.internal.route.Extension;
 import io.registrar.internal.Causes;
 import io.registrar.internal.Library;
+import io.registrar.internal.ThisMachine;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.spi.OptionSpelling;
@@ -94,7 +95,13 @@ public final class AdminServer implements AutoCloseable {
     } catch (IOException e) {
       port.close();
       String at = ListenFlags.inUrl(listen.ip()) + ":" + listen.port();
-      throw new IOException("the admin port cannot listen on " + at + ": " + Causes.message(e), e);
+      String hint =
+          ElectorView.of(elector).placement().storageName().equals("replicated_log")
+                  && !ThisMachine.lacks(listen.ip())
+              ? "; the HTTP port must differ from the log's port in log_members and log_listen"
+              : "";
+      throw new IOException(
+          "the admin port cannot listen on " + at + ": " + Causes.message(e) + hint, e);
     } catch (RuntimeException | LinkageError e) {
       port.close();
       throw e;

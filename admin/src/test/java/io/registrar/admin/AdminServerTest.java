@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.RegistrarObserver;
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import java.io.IOException;
@@ -87,9 +88,22 @@ class AdminServerTest {
 
       assertThatThrownBy(() -> AdminServer.start(master.elector, Map.of("port", port)))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("127.0.0.1:" + port);
+          .hasMessageContaining("127.0.0.1:" + port)
+          .hasMessageNotContaining("log_members");
       master.admin.close();
       master.put(EmbeddedMaster.NOTES, "a", "still leads");
+    }
+  }
+
+  @Test
+  void theLogsPortIsNamedAsALikelyCause() {
+    String port = String.valueOf(FreePorts.next());
+    ElectorBuilder log = EmbeddedMaster.log(work, Map.of("log_listen", "127.0.0.1:" + port));
+    try (LeaderElector elector = EmbeddedMaster.elector(log, RegistrarObserver.NONE)) {
+      await().atMost(1, TimeUnit.MINUTES).until(() -> elector.registrar().isPresent());
+
+      assertThatThrownBy(() -> AdminServer.start(elector, Map.of("port", port)))
+          .hasMessageContaining("the HTTP port must differ from the log's port in log_members");
     }
   }
 

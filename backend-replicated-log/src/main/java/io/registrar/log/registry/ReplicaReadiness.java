@@ -195,9 +195,14 @@ final class ReplicaReadiness {
           "it was removed from the membership; to rejoin, move away its directory, start"
               + " it, and promote it";
       case NOT_ADMITTED ->
-          "its member id is in use by another running process; stop that first, then move"
-              + " away the directory of this one and start it again. If one of the two is a clone"
-              + " of the other's machine, see \"A cloned machine\" in the runbook";
+          "its member id is in use by another running process. First check "
+              + spelling.of("log_replica_id")
+              + " here, which is 1 unless it is set. If it is wrong, leave the other process"
+              + " running: correct the id, move away this one's replicated_log directory and"
+              + " .ensemble file, and start it again. Only if this one is meant to replace the"
+              + " other, stop the other, move away the same files here, and start this one again."
+              + " If one of the two is a clone of the other's machine, see \"A cloned machine\" in"
+              + " the runbook";
       case SUPERSEDED -> "another process was started on a copy of its directory; stop one of them";
       case FOUNDED_ALONE ->
           "it has created its own log, but is a member of another, and only one of them may be"

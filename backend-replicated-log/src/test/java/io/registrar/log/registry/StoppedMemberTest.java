@@ -74,10 +74,12 @@ class StoppedMemberTest {
         TestEnsemble elsewhere = new TestEnsemble(root.resolve("elsewhere"), PACE)) {
       EnsembleTest.put(EnsembleTest.lead(ensemble.member(1)), "a", "1");
       assertThat(lastWords(second(elsewhere, ensemble)))
-          .endsWith(
-              "its member id is in use by another running process; stop that first, then move away"
-                  + " the directory of this one and start it again. If one of the two is a clone of the"
-                  + " other's machine, see \"A cloned machine\" in the runbook");
+          .containsSubsequence(
+              "its member id is in use by another running process. First check",
+              "log_replica_id",
+              "leave the other process running",
+              "stop the other",
+              "see \"A cloned machine\" in the runbook");
       ensemble.close(1);
       elsewhere.close(1);
       moveAway(elsewhere.directory(1));

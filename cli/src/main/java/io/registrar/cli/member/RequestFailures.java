@@ -1,5 +1,7 @@
 package io.registrar.cli.member;
 
+import static io.registrar.internal.SchemeMismatchException.OR_THE_LOGS_PORT;
+
 import io.registrar.internal.Causes;
 import io.registrar.internal.SchemeMismatchException;
 import java.io.IOException;
@@ -43,7 +45,7 @@ final class RequestFailures {
         + ", so the outcome is unknown; check with '"
         + checkCommand
         + "', and make sure that --master=URL is its address"
-        + httpsHint(master, e);
+        + portHints(master, e);
   }
 
   static String ofDownload(String master, IOException e) {
@@ -56,7 +58,7 @@ final class RequestFailures {
         + printable(e.toString())
         + ")"
         + IS_IT_THERE
-        + httpsHint(master, e);
+        + portHints(master, e);
   }
 
   /** The JDK quotes whatever a server sent in place of HTTP, which must not reach a terminal. */
@@ -73,10 +75,13 @@ final class RequestFailures {
         : "";
   }
 
-  /** Some servers with TLS hang up on plain HTTP without an alert, and a reset can overtake one. */
-  private static String httpsHint(String master, IOException e) {
+  /**
+   * Some servers with TLS hang up on plain HTTP without an alert, and a reset can overtake one. The
+   * log's port with TLS hangs up on a client without a certificate.
+   */
+  private static String portHints(String master, IOException e) {
     boolean hungUp = !(e instanceof ConnectException || e instanceof HttpTimeoutException);
-    return hungUp && master.contains("http://") ? TRY_HTTPS : "";
+    return hungUp ? (master.contains("http://") ? TRY_HTTPS : "") + OR_THE_LOGS_PORT : "";
   }
 
   private static String tlsRemedy(SSLException e) {
@@ -86,6 +91,7 @@ final class RequestFailures {
     if (Causes.find(e, CertificateNotYetValidException.class).isPresent()) {
       return "its certificate is not valid yet: check this machine's clock";
     }
-    return "check that --tls_ca signed its certificate, and that the certificate covers this address";
+    return "check that --tls_ca signed its certificate, and that the certificate covers this address"
+        + OR_THE_LOGS_PORT;
   }
 }

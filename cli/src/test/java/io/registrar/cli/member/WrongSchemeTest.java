@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.SingleVerb;
+import io.registrar.fixture.net.FreePorts;
+import io.registrar.leader.LeaderElector;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
@@ -31,7 +37,7 @@ class WrongSchemeTest {
   @ValueSource(chars = {10, 70, 80})
   void anAlertShowsThatThePortHasTls(char alert) throws Exception {
     assertThat(said("http", "\025\003\003\000\002\002" + alert))
-        .contains("expects TLS: use https://127.0.0.1:")
+        .contains("expects TLS: use https://127.0.0.1:", "the log's port")
         .doesNotContain("outcome is unknown");
   }
 
@@ -44,8 +50,25 @@ class WrongSchemeTest {
   @Test
   void aPlainPortIsNotBlamedOnItsCertificate() throws Exception {
     assertThat(said("https", BAD_REQUEST))
-        .contains("answers without TLS", "use http://127.0.0.1:")
+        .contains("answers without TLS", "use http://127.0.0.1:", "the log's port")
         .doesNotContain("--tls_ca");
+  }
+
+  @Test
+  void theLogsPortIsKnownByItsRefusal(@TempDir Path work) throws Exception {
+    String at = "127.0.0.1:" + FreePorts.next();
+    StringWriter said = new StringWriter();
+    try (LeaderElector elector =
+        LeaderElector.on("replicated_log", work, Map.of("log_listen", at))
+            .address("rpc://one")
+            .listener(registrar -> {})
+            .start()) {
+      elector.awaitLead(Duration.ofMinutes(1));
+      SingleVerb.of(new MemberVerb(), said, said).execute("list", "--master=http://" + at);
+    }
+    assertThat(said.toString())
+        .contains(at + " is the log's port", "HTTP port")
+        .doesNotContain("https", "outcome is unknown");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.registrar.log.internal.runtime;
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.internal.runtime.MajorityMonitor.Search;
 import io.registrar.log.internal.transport.PeerState;
+import io.registrar.log.internal.transport.PortMixUp;
 import io.registrar.log.internal.transport.SocketPeerNetwork;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaStatus;
@@ -28,6 +29,7 @@ final class ConnectionMonitor {
   private final UnconnectedVoters unconnected;
   private final MajorityMonitor majority;
   private final UnaryOperator<String> spelling;
+  private volatile List<String> mixUps = List.of();
 
   /**
    * @param configured the members known on opening; used until the replica has a log
@@ -55,6 +57,14 @@ final class ConnectionMonitor {
     Map<MemberId, PeerState> members = members(search.all(), peers);
     loopback.ifPresent(it -> it.check(() -> elsewhere(members)));
     tls.check(members);
+    // A voter names the members that it misses anyway.
+    mixUps =
+        status.votes()
+            ? List.of()
+            : search.missing().stream()
+                .map(id -> "there is no connection with " + describeMissing(id))
+                .filter(PortMixUp::isNamedIn)
+                .toList();
     unconnected.check(status.votes() ? search.missing() : Set.of(), now);
     majority.check(search, loop.metrics().peers().disks(), causes().findFirst(), now);
   }
@@ -64,7 +74,8 @@ final class ConnectionMonitor {
     if (loop.status().hasEnded()) {
       return List.of();
     }
-    return Stream.of(causes(), network.warnings().stream(), unconnected.warnings().stream())
+    return Stream.of(
+            causes(), mixUps.stream(), network.warnings().stream(), unconnected.warnings().stream())
         .flatMap(some -> some)
         .toList();
   }

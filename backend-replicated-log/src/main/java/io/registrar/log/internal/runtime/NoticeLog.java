@@ -54,7 +54,8 @@ final class NoticeLog {
               + " was ignored";
       case DUPLICATE_ID ->
           "is claimed by a second process with another directory, while the first is still"
-              + " running; the second is refused. If it is a clone, see \"A cloned machine\" in the runbook";
+              + " running; the second is refused. First check the second's log_replica_id, which is"
+              + " 1 unless it is set. If it is a clone, see \"A cloned machine\" in the runbook";
     };
   }
 }

@@ -44,7 +44,9 @@ final class StoreRecovery implements LogScan.Visitor {
               + header.member().value()
               + ", and this is member "
               + member.value()
-              + ": give each member a directory of its own");
+              + ": first check log_replica_id. If that is right, and these files were made under a"
+              + " wrong id, move away the replicated_log directory and its .ensemble file."
+              + " Otherwise give each member a directory of its own");
     }
     segments.put(header.number(), header);
   }

@@ -105,8 +105,9 @@ final class Connection {
     int kind = in.readUnsignedByte();
     long ack = in.readLong();
     if (length < 0 || length > maxBytes) {
+      String size = "a packet of " + Integer.toUnsignedLong(length) + " bytes";
       throw new ConnectionRejectedException(
-          RejectReason.OVERSIZED, "a packet of " + Integer.toUnsignedLong(length) + " bytes");
+          RejectReason.OVERSIZED, received == 0 ? PortMixUp.shownBy(length).orElse(size) : size);
     }
     Packet.Kind known = Packet.Kind.of(kind);
     byte[] content = in.readNBytes(length);

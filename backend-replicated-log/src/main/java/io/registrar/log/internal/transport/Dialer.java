@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.SurvivingTask;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.paxos.Member;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
@@ -105,6 +107,9 @@ final class Dialer {
       why = String.valueOf(e.getMessage());
     } catch (IOException e) {
       why = peer + " cannot be reached: " + ConnectionFailures.describe(e);
+      if (Causes.find(e, CertificateException.class).isPresent()) {
+        why += "; check the certificates, and that " + PortMixUp.LIST_THE_LOGS_PORT;
+      }
       // A removed member is still dialed, and any other service may have its address by now.
       if (!(e instanceof TlsMismatchException) || connections.book.isPresent(peer)) {
         connector.failed(peer, e);
@@ -172,7 +177,9 @@ final class Dialer {
     if (!hello.who().member().id().equals(peer)) {
       throw new ConnectionRejectedException(
           RejectReason.OTHER_MEMBER,
-          hello.who().member() + " answered: check the address of member " + peer.value());
+          hello.who().member()
+              + " answered: check its log_replica_id, and the address of member "
+              + peer.value());
     }
     connections.cluster.checkAnswer(hello, address.getAddress());
     PeerStream stream = connections.stream(peer, connection, connection::close);

@@ -217,7 +217,8 @@ final class PeerConnections {
             RejectReason.OWN_PLACE,
             "it claims to be member "
                 + self.value()
-                + ", which is this one: give each master its own id, and check the addresses");
+                + ", which is this one: give each master its own log_replica_id, and check the"
+                + " addresses");
       }
     }
   }

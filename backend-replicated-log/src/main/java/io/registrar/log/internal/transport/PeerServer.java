@@ -74,12 +74,26 @@ final class PeerServer {
   /** Asks the interfaces, because the system's own message is localized. */
   private static String remedy(NetworkOptions options) {
     InetSocketAddress listen = options.listen();
-    if (listen.isUnresolved() || !ThisMachine.lacks(listen.getAddress())) {
+    if (listen.isUnresolved()) {
       return "";
+    }
+    String id = options.spelling().apply("log_replica_id") + ", which is 1 unless it is set";
+    if (!ThisMachine.lacks(listen.getAddress())) {
+      return "; if "
+          + listen.getPort()
+          + " is this master's HTTP port, give the log a port of its own: "
+          + options.spelling().apply("log_members")
+          + " and "
+          + options.spelling().apply("log_listen")
+          + " take the log's port, not the HTTP port. Otherwise check "
+          + id
+          + ", and then what else listens there";
     }
     return "; "
         + ThisMachine.LACKS_ADDRESS
-        + ". Correct it, or, if it is forwarded to this machine, set "
+        + ". First check "
+        + id
+        + ". If the id is right, correct the address, or, if it is forwarded to this machine, set "
         + options.spelling().apply("log_listen")
         + " to an address that the machine has, or to 0.0.0.0:"
         + listen.getPort()

@@ -75,8 +75,10 @@ final class TlsTransport implements Transport {
     }
     if (self.isPresent() && !MemberNames.of(read.chain().get(0)).contains(self.get())) {
       throw new IOException(
-          "the certificate in %s is not for member %s: it needs the DNS name %s among its subject alternative names"
-              .formatted(certificate, self.get().value(), MemberNames.nameOf(self.get())));
+          "the certificate in %s is not for member %s: check %s; if that is right, "
+                  .formatted(certificate, self.get().value(), spelling.apply("log_replica_id"))
+              + "it needs the DNS name %s among its subject alternative names"
+                  .formatted(MemberNames.nameOf(self.get())));
     }
     return read;
   }
@@ -195,7 +197,8 @@ final class TlsTransport implements Transport {
     if (failure instanceof SSLException && why.contains(REFUSED_THERE)) {
       log.warn(
           "refused there",
-          "{} rejects this member's certificate ({}): {} ({})",
+          "{} rejects this member's certificate ({}): {} ({}). If it is an HTTP client, it needs"
+              + " the HTTP port, not the log's port",
           whom,
           why,
           certificate,

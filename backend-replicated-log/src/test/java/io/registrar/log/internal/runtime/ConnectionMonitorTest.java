@@ -1,5 +1,7 @@
 package io.registrar.log.internal.runtime;
 
+import static java.net.InetAddress.getByName;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +16,8 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,6 +118,22 @@ class ConnectionMonitorTest {
     secured.close();
     open(2, listed(2));
     deadline.await("the warning ends", () -> Shown.by(plain).equals(QUIET));
+  }
+
+  @Test
+  void aMemberWithoutALogNamesAnHttpPortInItsList() throws Exception {
+    LogNode one = open(1, listed(1));
+    try (ServerSocket http = new ServerSocket(listed(2).getPort(), 5, getByName("127.0.0.1"))) {
+      http.setSoTimeout(60_000);
+      Deadline deadline = Deadline.after(Duration.ofMinutes(1));
+      while (!one.warnings().toString().contains("is an HTTP port")) {
+        assertThat(deadline.hasPassed()).as("the warning is overdue").isFalse();
+        try (Socket dialed = http.accept()) {
+          dialed.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
+          dialed.getInputStream().readAllBytes();
+        }
+      }
+    }
   }
 
   private record Shown(List<String> warnings, long gauge) {

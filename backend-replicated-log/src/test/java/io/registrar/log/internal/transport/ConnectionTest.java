@@ -10,11 +10,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Packets over bytes, and what may be written without waiting. */
 @Timeout(60)
@@ -117,6 +120,17 @@ class ConnectionTest {
       written++;
     }
     assertThat(written).isLessThan(1_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HTTP/1.1 400 Bad Request, is an HTTP port: make sure that log_members has the log's port",
+    "GET /status HTTP/1.1, an HTTP request has reached the log's port",
+    "SSH-2.0-OpenSSH_9.2, a packet of 1397966893 bytes"
+  })
+  void httpIsToldFromOtherProtocols(String firstLine, String said) throws Exception {
+    far.getOutputStream().write(firstLine.getBytes(StandardCharsets.US_ASCII));
+    assertThatThrownBy(() -> connection.read(1_000)).hasMessageContaining(said);
   }
 
   @Test

@@ -241,7 +241,8 @@ class SocketPeerNetworkTest {
       assertThatThrownBy(() -> TestPeer.start(options(2, port), Optional.empty()))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("member 2 cannot listen at")
-          .hasMessageContaining(String.valueOf(port))
+          .hasMessageContainingAll(port + " is this master's HTTP port", "log_members")
+          .hasMessageContaining("log_replica_id")
           .hasMessageNotContaining("no interface");
     }
   }

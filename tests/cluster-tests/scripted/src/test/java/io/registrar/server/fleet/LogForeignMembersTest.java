@@ -112,7 +112,8 @@ class LogForeignMembersTest {
   private void refusesAnEmptyDirectoryUnder(int id) throws Exception {
     assertThat(exitOf(flagsAt(id, 5))).isEqualTo(CANNOT_START);
     assertThat(lastWords)
-        .contains("its member id is in use by another running process; stop that first");
+        .contains(
+            "its member id is in use by another running process. First check --log_replica_id");
     allIsWell();
   }
 
