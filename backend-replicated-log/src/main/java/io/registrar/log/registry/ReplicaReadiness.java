@@ -189,8 +189,10 @@ final class ReplicaReadiness {
   private static String explain(StopReason reason, OptionSpelling spelling) {
     return switch (reason) {
       case REPLACED ->
-          "a replica with another disk has replaced it; if that one is still in use, leave this one"
-              + " stopped; otherwise start it on an empty directory to rejoin";
+          "a replica with another disk has replaced it. First check that no other master has this "
+              + spelling.of("log_replica_id")
+              + " by mistake. While the replacement is in use, leave this one stopped; otherwise"
+              + " start it on an empty directory to rejoin";
       case REMOVED ->
           "it was removed from the membership; to rejoin, move away its directory, start"
               + " it, and promote it";
