@@ -52,6 +52,7 @@ class ReleaseScriptTest {
     }
     write("bin/release", Files.readString(Checkout.file("bin/release")));
     ProcessResult.script(tools.resolve("mdbook"), "exit 1");
+    ProcessResult.script(tools.resolve("jq"), "exit 1");
     ProcessResult.script(checkout.resolve("bin/site"), "mkdir \"$2\"");
     write("pom.xml", pom("registrar", "<revision>2.0.0</revision>"));
     commit("library/pom.xml", pom("library", dependencyOn("library", "jar")));
