@@ -41,8 +41,10 @@ final class WatchedErrorReply implements Faults.ErrorReply {
   }
 
   /**
-   * Fails if the hook was called but never returns an error. A correct hook may ignore reads,
-   * handshakes and pings, so {@code commits} is run first to try it on commit requests.
+   * Fails if the hook has answered every request with no bytes, which means "no error": the test
+   * would then pass without having injected one. A correct hook may answer so to reads, handshakes
+   * and pings, and may have seen nothing else. So this first runs {@code commits}, and fails only
+   * if the hook is asked about those requests too and still gives no error.
    *
    * @param commits tries an error at each exchange of a commit
    */

@@ -101,7 +101,12 @@ final class FirstElection {
     }
   }
 
-  /** Of the requests that wait for one lock, only one goes on, and only if it was never held. */
+  /**
+   * Waits until somebody leads or the time is up, and returns whether this request may go on. A
+   * lock in {@link #seen} has been held or asked for meanwhile, so the request would repeat that
+   * run, and is refused. A request that goes on adds its lock there, which refuses all others that
+   * wait for the same lock.
+   */
   private boolean awaitWhileFree(String id) throws InterruptedException {
     Deadline end = deadline();
     for (check(); !over && !seen.contains(id); check()) {

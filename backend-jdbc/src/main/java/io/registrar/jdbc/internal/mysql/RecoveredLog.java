@@ -58,7 +58,10 @@ final class RecoveredLog {
     if (first.getOrDefault("innodb_os_log_fsyncs", 0L) > 0) {
       return true; // only MySQL counts them
     }
-    // One answer is not of one moment. Read in this order, the start can only come out too late.
+    // The log's position at the server's start is its current position less the bytes written
+    // since. A sync beyond that position proves one since the start. The server does not read its
+    // counters at one moment, so the bytes come from the first answer and the position from a later
+    // one. A write in between then makes the start too high, which at worst costs a needless write.
     long written = first.getOrDefault("innodb_os_log_written", 0L);
     Map<String, Long> later = status(statement);
     long start = later.getOrDefault("innodb_lsn_current", Long.MAX_VALUE) - written;

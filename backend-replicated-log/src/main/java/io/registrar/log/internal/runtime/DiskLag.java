@@ -6,10 +6,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tells whether a leader's disk stays behind a majority of the others. A sync is <em>late</em> if
- * the others had chosen one of its entries long before it ended: by the time that they took, and
- * half an election timeout. Disks that are all slow are therefore not late, even if they are out of
- * step. Times are those of {@link System#nanoTime}. Not thread-safe.
+ * Tells whether a leader's disk stays behind a majority of the others. The others can choose an
+ * entry before the leader has synced it. From that moment, the leader's sync is allowed as long
+ * again as the others took for the entry, plus half an election timeout. A sync that ends after
+ * that is <em>late</em>. The allowance grows with the others' time, so disks that are all slow are
+ * not late, even if they are out of step. Times are those of {@link System#nanoTime}. Not
+ * thread-safe.
  */
 final class DiskLag {
   /** One slow sync proves nothing, and neither do two that are hours apart. */

@@ -76,8 +76,10 @@ public final class PendingMove {
   }
 
   /**
-   * If nobody else leads, the election may be waiting for the lease of a leader that has crashed. A
-   * storage with members lacks its quorum then, and is refused without that wait.
+   * Campaigns on the target. If that fails although nobody else leads, the election may be waiting
+   * for the lease of a crashed leader to expire, so a second campaign outlasts that lease. A
+   * storage with members, such as the replicated log, gets no second campaign: if nobody wins
+   * there, it lacks its quorum, which a longer wait does not mend.
    */
   private Optional<Leadership> win(Election election, Candidate self) throws StorageException {
     Optional<Leadership> won = election.campaign(self, ELECTION_TIMEOUT);

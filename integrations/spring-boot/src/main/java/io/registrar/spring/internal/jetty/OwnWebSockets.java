@@ -41,7 +41,11 @@ final class OwnWebSockets implements BeanPostProcessor {
     return bean;
   }
 
-  /** Descends from a bean to the handshakes that it holds, which are seldom beans themselves. */
+  /**
+   * Replaces the strategy in each handshake handler that this object is or holds. Spring shows a
+   * post-processor only beans, and a handshake handler is seldom one: it usually sits in a field of
+   * a handler mapping or an adapter. So this follows the fields of those known classes down to it.
+   */
   private void visit(Object holder) {
     if (is(holder, REACTIVE + "support.WebSocketHandlerAdapter")) {
       visitField(holder, "webSocketService");
