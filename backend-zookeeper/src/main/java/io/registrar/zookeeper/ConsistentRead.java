@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads one version's state while others commit (rule 4.2): first everything, then in passes what
  * the {@link RecordWatcher} has named meanwhile. The passes get shorter as long as records are read
- * faster than they change. After a short one, {@link ReadCatchUp} makes exactly one version of the
- * result, which is then recent enough for a feed to continue it. Used by one thread.
+ * faster than they change. After a short one, {@link SingleVersionRead} makes exactly one version
+ * of the result, which is then recent enough for a feed to continue it. Used by one thread.
  */
 final class ConsistentRead {
   private static final Logger LOG = LoggerFactory.getLogger(ConsistentRead.class);
@@ -73,7 +73,7 @@ final class ConsistentRead {
       long commits = now.version() - from.version();
       if (commits <= FEW_COMMITS || commits >= commitsBefore || changed.isEmpty()) {
         Optional<Image> image =
-            new ReadCatchUp(ensemble, layout, state, now).image(from.version(), deadline);
+            new SingleVersionRead(ensemble, layout, state, now).image(from.version(), deadline);
         if (image.isPresent() || changed.isEmpty()) {
           return image;
         }

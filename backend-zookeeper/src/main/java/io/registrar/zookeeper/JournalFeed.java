@@ -117,7 +117,7 @@ final class JournalFeed implements ChangeFeed {
       return new ChangeEvent.Quiet();
     }
     Optional<ConsistentRead.Image> changed =
-        new ReadCatchUp(ensemble, layout, new HashMap<>(), now).image(version, deadline);
+        new SingleVersionRead(ensemble, layout, new HashMap<>(), now).image(version, deadline);
     FenceAndHead at = changed.map(ConsistentRead.Image::at).orElse(now);
     Optional<Batch> batch = changed.flatMap(keys::batch);
     version = at.version();

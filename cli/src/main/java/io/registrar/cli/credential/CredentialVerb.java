@@ -105,7 +105,7 @@ public final class CredentialVerb extends Verb {
       for (String name : new LinkedHashSet<>(all)) {
         proofs.put(name, proof(Login.encoded(name), secrets));
       }
-      new MastersFile(file)
+      new CredentialsFileEditor(file)
           .change(
               lines -> with(lines, proofs),
               () -> {

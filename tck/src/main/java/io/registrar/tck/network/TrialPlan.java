@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the trials of one test. The required minimum covers every call, state, fault and
- * interference once, and all {@link Races}. Remaining time goes to pairs and then triples of these
- * parameters. A trial is inconclusive if its result is {@link Result#STARVED} or {@link
+ * interference once, and all {@link KnownRaces}. Remaining time goes to pairs and then triples of
+ * these parameters. A trial is inconclusive if its result is {@link Result#STARVED} or {@link
  * Result#EXCUSED}. Thread-safe.
  */
 final class TrialPlan {
@@ -119,7 +119,7 @@ final class TrialPlan {
     }
     List<Combination> chosen = new ArrayList<>(failedUnderLoad);
     candidates.stream()
-        .filter(it -> Races.include(it) && !done.contains(it) && !failedUnderLoad.contains(it))
+        .filter(it -> KnownRaces.include(it) && !done.contains(it) && !failedUnderLoad.contains(it))
         .forEach(chosen::add);
     Set<Object> planned = new HashSet<>(covered);
     chosen.forEach(it -> planned.addAll(items(it)));

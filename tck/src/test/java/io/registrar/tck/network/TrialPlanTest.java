@@ -158,7 +158,7 @@ class TrialPlanTest {
   @Test
   void theMinimumHasEveryRace() {
     assertThat(plan.missingFromMinimum())
-        .containsAll(product().stream().filter(Races::include).toList())
+        .containsAll(product().stream().filter(KnownRaces::include).toList())
         .filteredOn(it -> it.call() == SpiCall.COMMIT && it.state() == StartState.USUAL)
         .filteredOn(
             it -> it.fault() == Fate.REPLY_LOST && it.interference() == Interference.RIVAL_COMMITS)

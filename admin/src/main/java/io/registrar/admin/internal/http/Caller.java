@@ -35,7 +35,7 @@ public final class Caller {
     if (identity != null && (header == null || identity.speaks() == Identity.Speaks.FOR_ITSELF)) {
       return named("the authenticated name", identity.name());
     }
-    return header == null ? ANONYMOUS : named("the header " + HEADER, HeaderText.read(header));
+    return header == null ? ANONYMOUS : named("the header " + HEADER, Utf8Header.decode(header));
   }
 
   private static Principal named(String what, String name) {

@@ -1,8 +1,8 @@
 package io.registrar.record.internal.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.registrar.record.internal.json.FieldsByClass.Slot;
 import io.registrar.record.internal.json.Inventory.Undeclared;
-import io.registrar.record.internal.json.Shapes.Slot;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ record LostSubclass(Undeclared part, Class<?> base, @Nullable String field) {
   static Optional<LostSubclass> toRefuse(
       Object value, Object back, Class<?> declared, JsonMapping mapping, int bytes, boolean lossy) {
     try {
-      Shapes shapes = mapping.shapes();
+      FieldsByClass shapes = mapping.shapes();
       if (value.getClass() == back.getClass() && shapes.get(value.getClass()).nested().isEmpty()) {
         return Optional.empty();
       }

@@ -11,7 +11,8 @@
  *   <li>The copies that spare a put its decoding: {@code DecodedCopies} and {@code PlainTypes}.
  *   <li>The checks of puts. {@code RoundTripCheck} refuses what {@code Differences} or {@code
  *       LostSubclass} finds, and {@code HiddenLosses} warns. The last two compare an {@code
- *       Inventory} of each side, which follows the {@code Shapes} of its classes.
+ *       Inventory} of each side, which follows the fields that {@code FieldsByClass} lists for its
+ *       classes.
  *   <li>The checks of reads: {@code LossyReads}, {@code LossyKeys} and {@code MisnamedFields}.
  * </ol>
  */

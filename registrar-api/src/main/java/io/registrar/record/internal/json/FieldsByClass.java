@@ -26,10 +26,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** What the checks of puts know of an embedder's class. Each class is asked once. */
-final class Shapes extends ClassCache<Shapes.Shape> {
+/**
+ * The fields of each of an embedder's classes, and how far the checks of puts look into each field.
+ * Each class is examined once.
+ */
+final class FieldsByClass extends ClassCache<FieldsByClass.Shape> {
   /** For an embedder's own codec, which may store any field. */
-  static final Shapes OF_ANY_CODEC = new Shapes(null, null);
+  static final FieldsByClass OF_ANY_CODEC = new FieldsByClass(null, null);
 
   /**
    * @param isBean false for a class of the JDK, a container, and one that cannot be examined
@@ -79,7 +82,7 @@ final class Shapes extends ClassCache<Shapes.Shape> {
   private final @Nullable ObjectMapper mapper;
   private final @Nullable MeantFields meant;
 
-  Shapes(@Nullable ObjectMapper mapper, @Nullable MeantFields meant) {
+  FieldsByClass(@Nullable ObjectMapper mapper, @Nullable MeantFields meant) {
     this.mapper = mapper;
     this.meant = meant;
   }
@@ -92,7 +95,7 @@ final class Shapes extends ClassCache<Shapes.Shape> {
     try {
       return mapper == null || meant == null ? ofFields(type) : ofJson(type, mapper, meant);
     } catch (JsonMappingException | RuntimeException | LinkageError e) {
-      LoggerFactory.getLogger(Shapes.class).debug("cannot examine {}", type, e);
+      LoggerFactory.getLogger(FieldsByClass.class).debug("cannot examine {}", type, e);
       return Shape.NO_BEAN;
     }
   }

@@ -34,7 +34,7 @@ import java.util.Set;
  *
  * <p>Used once, by one thread.
  */
-final class ReadCatchUp {
+final class SingleVersionRead {
   private final EnsembleClient ensemble;
   private final Layout layout;
   private final CommitJournal journal;
@@ -49,7 +49,7 @@ final class ReadCatchUp {
    * @param state what was read of all nodes, or of none to get only the changes; it is updated
    * @param position no older than any of that
    */
-  ReadCatchUp(
+  SingleVersionRead(
       EnsembleClient ensemble,
       Layout layout,
       Map<NodeName, Optional<StoredRecord>> state,

@@ -6,8 +6,8 @@ import io.registrar.tck.history.BatchKind;
  * Selects the combinations that expose known race conditions: each pairs one exchange of a call
  * with the event most likely to break it. Sampling would seldom pick them, so they always run.
  */
-final class Races {
-  private Races() {}
+final class KnownRaces {
+  private KnownRaces() {}
 
   static boolean include(Combination it) {
     if (it.restartsTheEngine()) {

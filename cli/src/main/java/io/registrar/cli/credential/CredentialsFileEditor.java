@@ -20,8 +20,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
-/** The masters' credentials file, with one credential per line. It is replaced atomically. */
-record MastersFile(Path path) {
+/**
+ * Edits the masters' credentials file, which has one credential per line, by replacing it
+ * atomically.
+ */
+record CredentialsFileEditor(Path path) {
   /** Edits, one caller at a time. Takes effect only if the secrets could be {@code printed}. */
   void change(UnaryOperator<List<String>> edit, BooleanSupplier printed) throws IOException {
     if (NamedFiles.isStream(path)) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leaves out the lock, because the locks of Jimfs exclude nobody. */
-class MastersFileTest {
+class CredentialsFileEditorTest {
   private static final Configuration ACLS =
       Configuration.windows().toBuilder().setAttributeViews("basic", "acl").build();
 
@@ -72,7 +72,8 @@ class MastersFileTest {
   void aChangeIsOnDisk(@TempDir Path directory) throws IOException {
     WatchedDisk disk = new WatchedDisk(directory);
 
-    new MastersFile(disk.root().resolve("file")).change(lines -> List.of("line"), () -> true);
+    new CredentialsFileEditor(disk.root().resolve("file"))
+        .change(lines -> List.of("line"), () -> true);
 
     assertThat(disk.steps()).contains("rename to file");
     assertThat(disk.atRisk()).isEmpty();
@@ -84,7 +85,7 @@ class MastersFileTest {
             WatchedDisk.unreportedFailures(
                 directory,
                 disk ->
-                    new MastersFile(disk.root().resolve("file"))
+                    new CredentialsFileEditor(disk.root().resolve("file"))
                         .change(lines -> List.of("line"), () -> true)))
         .isEmpty();
   }
@@ -111,13 +112,15 @@ class MastersFileTest {
 
     assertThatIOException()
         .isThrownBy(
-            () -> new MastersFile(directory.resolve("file")).change(lines -> lines, () -> true));
+            () ->
+                new CredentialsFileEditor(directory.resolve("file"))
+                    .change(lines -> lines, () -> true));
     assertThat(directory.resolve("other")).doesNotExist();
   }
 
   private static Path write(Path file) throws IOException {
     Path next = file.resolveSibling("credentials.new");
-    MastersFile.write(file, next, lines -> List.of("line"));
+    CredentialsFileEditor.write(file, next, lines -> List.of("line"));
     return next;
   }
 
