@@ -18,12 +18,14 @@ import org.slf4j.LoggerFactory;
  * @param missed the keys that have changed since its position; empty if it needs all records
  * @param reason why it needs all records
  * @param wentBack whether commits that the client has seen are gone
+ * @param isBehind whether this master's records are older than the client's, with no proof of a
+ *     loss
  */
-public record Resumption(Optional<List<RecordKey>> missed, String reason, boolean wentBack) {
+public record Resumption(
+    Optional<List<RecordKey>> missed, String reason, boolean wentBack, boolean isBehind) {
   /** A standby may be a moment behind the master that the client comes from. */
   public static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(5);
 
-  private static final String BEHIND = "cannot resume: this master is behind";
   private static final Logger LOG = LoggerFactory.getLogger(Resumption.class);
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(2);
 
@@ -37,29 +39,24 @@ public record Resumption(Optional<List<RecordKey>> missed, String reason, boolea
       LeaderElector elector, Optional<WatchPosition> position, State now, long askedAt)
       throws InterruptedException {
     if (position.isEmpty()) {
-      return new Resumption(Optional.empty(), "no position was given", false);
+      return new Resumption(Optional.empty(), "no position was given", false, false);
     }
     WatchPosition seen = position.get();
     boolean behind = now.registry().version() < seen.version();
     Optional<List<RecordKey>> keys =
         behind ? Optional.empty() : ElectorView.of(elector).copy().latest().keysSince(seen);
     if (keys.isPresent()) {
-      return new Resumption(keys, "", false);
+      return new Resumption(keys, "", false, false);
     }
     if (wasUndone(elector, seen, now, askedAt)) {
-      return new Resumption(Optional.empty(), "cannot resume: the registry went back", true);
+      return new Resumption(Optional.empty(), "cannot resume: the registry went back", true, false);
     }
-    String why =
-        behind ? BEHIND : "cannot resume: this master does not know the changes since then";
     if (!seen.registry().equals(now.lineage().registry())) {
-      why = "cannot resume: the position is of another registry";
+      return new Resumption(
+          Optional.empty(), "cannot resume: the position is of another registry", false, false);
     }
-    return new Resumption(Optional.empty(), why, false);
-  }
-
-  /** Whether this master's records are older than the client's, with no proof of a loss. */
-  public boolean isBehind() {
-    return reason.equals(BEHIND);
+    String why = behind ? "is behind" : "does not know the changes since then";
+    return new Resumption(Optional.empty(), "cannot resume: this master " + why, false, behind);
   }
 
   /** Whether commits that the client has seen are gone, and not merely unknown to this master. */
