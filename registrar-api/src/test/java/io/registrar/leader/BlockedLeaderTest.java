@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.CapturedLog;
 import io.registrar.Registrar;
 import io.registrar.RegistryEdit;
+import io.registrar.Termination;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +26,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class BlockedLeaderTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final String AT_THE_LIMIT =
+      "an operation or an observer has not returned within the operation limit of 1secs;"
+          + " the log shows where it is stuck";
 
   @TempDir Path work;
   private final Semaphore release = new Semaphore(0);
@@ -58,6 +63,8 @@ class BlockedLeaderTest {
       first.apply(this::block);
       await().atMost(PATIENCE).until(() -> elector.registrar().orElse(first) != first);
       assertThat(elector.awaitLead(PATIENCE).applyAndWait(edit -> true).result()).isTrue();
+      assertThat(first.terminated().join())
+          .isEqualTo(new Termination(Termination.Reason.FAULT, AT_THE_LIMIT, Optional.empty()));
     }
   }
 
@@ -69,7 +76,23 @@ class BlockedLeaderTest {
       LeaderEnd end = elector.ended().join();
       assertThat(end.reason()).isEqualTo(LeaderEnd.Reason.RESIGNED);
       assertThat(end.next()).isEqualTo(LeaderEnd.Next.START_AGAIN);
-      assertThat(end.explanation()).contains("operation limit");
+      assertThat(end.explanation()).isEqualTo(AT_THE_LIMIT);
+      assertThat(end.cause()).isEmpty();
+    }
+  }
+
+  @Test
+  void anErrorWithTheWordsOfTheLimitEndsTheElector() throws Exception {
+    try (var elector = inMemory().options(it -> it.operationLimit(PATIENCE)).start()) {
+      elector
+          .awaitLead(PATIENCE)
+          .apply(
+              edit -> {
+                throw new InternalError(AT_THE_LIMIT);
+              });
+      LeaderEnd end = elector.ended().join();
+      assertThat(end.reason()).isEqualTo(LeaderEnd.Reason.FAULT);
+      assertThat(end.explanation()).contains(AT_THE_LIMIT);
     }
   }
 

@@ -45,6 +45,9 @@ final class CommitLoop implements Runnable {
    */
   private volatile @Nullable ForeignCall givenUp;
 
+  /** Null unless that call was the embedder's. It is set before the registrar ends. */
+  private volatile @Nullable LimitOverrun overrun;
+
   CommitLoop(
       Committer committer,
       WatchedSession session,
@@ -133,6 +136,10 @@ final class CommitLoop implements Runnable {
     }
   }
 
+  Optional<LimitOverrun> overrun() {
+    return Optional.ofNullable(overrun);
+  }
+
   /** Once the registrar has ended, waits for whichever thread closes the session. */
   void awaitSessionClosed(Thread writer, long millis) throws InterruptedException {
     ForeignCall stuck = givenUp;
@@ -200,7 +207,9 @@ final class CommitLoop implements Runnable {
       LOG.error("{}; the registrar is terminating", failure.termination().explanation());
       return;
     }
-    Termination why = SessionFailure.stuck(limit.orElseThrow());
+    LimitOverrun cause = new LimitOverrun(limit.orElseThrow());
+    overrun = cause;
+    Termination why = cause.termination;
     try {
       committer.endStuck(why);
     } catch (Throwable e) { // the commit in flight may throw here, as on the writer thread

@@ -19,6 +19,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -127,6 +128,11 @@ public final class CommitPath {
 
   public CompletableFuture<Termination> terminated() {
     return status.forCallers.copy();
+  }
+
+  /** The cause of this registrar's end, if that was the operation limit. */
+  public Optional<LimitOverrun> overrunBehind(Termination end) {
+    return loop.overrun().filter(it -> it.caused(end));
   }
 
   public boolean hasTerminated() {

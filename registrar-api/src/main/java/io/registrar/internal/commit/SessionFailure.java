@@ -5,7 +5,6 @@ import io.registrar.RegistrarObserver.Failure;
 import io.registrar.Termination;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.CommitUnknownException;
-import io.registrar.spi.DurationText;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
@@ -25,9 +24,6 @@ public record SessionFailure(
     Termination termination, Supplier<RegistrarException> exception, Failure failure) {
   static final Termination CLOSED =
       new Termination(Termination.Reason.CLOSED, "it was closed", Optional.empty());
-
-  /** Marks the one {@code FAULT} that leaves the process sound. The reasons are a promised set. */
-  private static final String STUCK = "an operation or an observer has not returned";
 
   /** Classifies any storage exception except {@code UnavailableException}. */
   static SessionFailure of(StorageException e) {
@@ -76,22 +72,6 @@ public record SessionFailure(
         fault(fault),
         () -> Exceptions.make().unknown("unexpected error during the commit", fault),
         Failure.FAULT);
-  }
-
-  /** The termination after the writer was given up. */
-  static Termination stuck(Duration limit) {
-    return new Termination(
-        Termination.Reason.FAULT,
-        STUCK
-            + " within the operation limit of "
-            + DurationText.format(limit)
-            + "; the log shows where it is stuck",
-        Optional.empty());
-  }
-
-  /** Whether a registrar ended at its operation limit, after which another may follow. */
-  public static boolean endedAtLimit(Termination end) {
-    return end.reason() == Termination.Reason.FAULT && end.explanation().startsWith(STUCK);
   }
 
   /** The termination after an unexpected exception. */

@@ -5,7 +5,6 @@ import io.registrar.Termination;
 import io.registrar.internal.Causes;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.TurnedAway;
-import io.registrar.internal.commit.SessionFailure;
 import io.registrar.internal.recovery.BlockedTakeoverException;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderEnd;
@@ -91,7 +90,7 @@ public record EndReason(
         Reason.LOST_LEAD, "its lease was lost: " + why, Remedy.TRY_AGAIN, Optional.empty());
   }
 
-  /** The leader's registrar terminated. */
+  /** The leader's registrar terminated, other than at the operation limit ({@link #blocked}). */
   static EndReason of(Termination end) {
     Optional<Throwable> cause = end.cause().map(Throwable.class::cast);
     return switch (end.reason()) {
@@ -105,10 +104,7 @@ public record EndReason(
               end.explanation(),
               cause.filter(EndReason::isDamage).isPresent() ? Remedy.REPAIR : Remedy.OPEN_AGAIN,
               cause);
-      case FAULT ->
-          SessionFailure.endedAtLimit(end)
-              ? new EndReason(Reason.RESIGNED, end.explanation(), Remedy.TRY_AGAIN, cause)
-              : new EndReason(Reason.FAULT, end.explanation(), Remedy.NEW_PROCESS, cause);
+      case FAULT -> new EndReason(Reason.FAULT, end.explanation(), Remedy.NEW_PROCESS, cause);
     };
   }
 
