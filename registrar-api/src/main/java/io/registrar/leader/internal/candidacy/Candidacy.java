@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>These are all the reasons why a standby does not campaign. They are checked between rounds, so
  * none but the last ends a round that is under way. {@link HoldBackLog} logs the first five, and
- * "When a standby holds back" in {@code docs/elector.md} has the same list.
+ * "When a standby holds back" in {@code docs/elector.md} has those that users meet.
  *
  * <ol>
  *   <li><b>It never leads.</b> The embedder decides that with {@link ElectorBuilder#neverLead}, for

@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Why a term or an attempt to lead ended, and how to recover.
+ * Why a term or an attempt to lead ended, and how to recover. Each reason has a row in the table of
+ * {@code docs/elector.md}.
  *
  * @param explanation a sentence without a full stop
  */
@@ -151,6 +152,12 @@ public record EndReason(
   public static EndReason awaitingRepair(RecoveryException e) {
     return new EndReason(
         Reason.CANNOT_LEAD, String.valueOf(e.getMessage()), Remedy.STAND_BY, Optional.of(e));
+  }
+
+  /** Recovery could not write a witness that has worked before, so the trouble may pass. */
+  public static EndReason witnessUnwritable(RecoveryException e) {
+    return new EndReason(
+        Reason.CANNOT_LEAD, String.valueOf(e.getMessage()), Remedy.TRY_AGAIN, Optional.of(e));
   }
 
   /** The embedder's code has held up a takeover or a term beyond the operation limit. */
