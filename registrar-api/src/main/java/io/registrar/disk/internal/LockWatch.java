@@ -23,6 +23,10 @@ import org.slf4j.LoggerFactory;
  * Notices that another process has taken a lock file that this one holds. The operating system
  * allows that once the file was deleted, or this process has closed any descriptor of it. The sign
  * is the text that each holder writes into the file. Thread-safe; any call may block on the disk.
+ *
+ * <p>A master looks before and after each write, and once a second. A file that is only missing
+ * changes nothing, so a second process is missed if its lock file is deleted too within that
+ * second. Masters before 1.9.0, and storages that use only {@code ProcessLock}, do not look.
  */
 public final class LockWatch implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(LockWatch.class);

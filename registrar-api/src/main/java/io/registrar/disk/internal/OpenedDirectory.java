@@ -36,6 +36,21 @@ import org.jspecify.annotations.Nullable;
  *   <li>Where there is no descriptor, the time of creation differs too.
  * </ul>
  *
+ * <p>The protection has these limits:
+ *
+ * <ul>
+ *   <li>Only Linux with glibc gives a descriptor. On Alpine 3.19 and later, which has musl, and on
+ *       other systems, the path is checked before each change, and a change in between is missed.
+ *       An unmount is then reported as deleted files, and the witness can land on the bare mount
+ *       point.
+ *   <li>Windows, Alpine 3.19 and some file systems give no time of creation either. There only
+ *       {@link LockWatch} stops the writing, and only if the other directory has a lock file.
+ *   <li>A new, empty directory in place of a deleted one is not another. Nor is one into which
+ *       files were unpacked or copied.
+ *   <li>A {@code RegistryReader} or a {@code WarmRegistry}, which have no elector, write their
+ *       witness by its path.
+ * </ul>
+ *
  * <p>Nothing here opens a file that exists, because closing it would release this process's lock.
  */
 public final class OpenedDirectory implements Closeable {
