@@ -61,59 +61,83 @@ tests:
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: critical, job: registrar}
-            exp_annotations: {summary: "No master of registrar leads: agents are not admitted, and nothing can be changed."}
+            exp_annotations:
+              summary: "No master of registrar leads: agents are not admitted, and nothing can be changed."
+              runbook_url: "docs/runbook.md#no-leader"
       - alertname: RegistrarMasterAway
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar, instance: b}
-            exp_annotations: {summary: "The master b does not answer."}
+            exp_annotations:
+              summary: "The master b does not answer."
+              runbook_url: "docs/monitoring.md#registrarmasteraway"
       - alertname: RegistrarLeaderChangesOften
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar}
-            exp_annotations: {summary: "The lead of registrar changed 60 times within an hour."}
+            exp_annotations:
+              summary: "The lead of registrar changed 60 times within an hour."
+              runbook_url: "docs/monitoring.md#registrarleaderchangesoften"
       - alertname: RegistrarMasterRestartsOften
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar, instance: a}
-            exp_annotations: {summary: "The master a started 5 times within an hour."}
+            exp_annotations:
+              summary: "The master a started 5 times within an hour."
+              runbook_url: "docs/monitoring.md#registrarmasterrestartsoften"
       - alertname: RegistrarCommitsSlow
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar}
-            exp_annotations: {summary: "One commit in a hundred of registrar takes 970ms or more."}
+            exp_annotations:
+              summary: "One commit in a hundred of registrar takes 970ms or more."
+              runbook_url: "docs/monitoring.md#registrarcommitsslow"
       - alertname: RegistrarOperationsFail
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: critical, job: registrar, kind: busy}
-            exp_annotations: {summary: "Operations of registrar fail: busy."}
+            exp_annotations:
+              summary: "Operations of registrar fail: busy."
+              runbook_url: "docs/runbook.md#writes-fail"
       - alertname: RegistrarAgentsMissing
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: critical, job: registrar, instance: a}
-            exp_annotations: {summary: "20 agents of registrar have not come back since a leads."}
+            exp_annotations:
+              summary: "20 agents of registrar have not come back since a leads."
+              runbook_url: "docs/monitoring.md#registraragentsmissing"
       - alertname: RegistrarAgentsUnreachable
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar, instance: a}
-            exp_annotations: {summary: "7 agents of registrar are unreachable, more than one in twenty."}
+            exp_annotations:
+              summary: "7 agents of registrar are unreachable, more than one in twenty."
+              runbook_url: "docs/monitoring.md#registraragentsunreachable"
       - alertname: RegistrarDiskFull
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: critical, job: registrar, instance: a}
-            exp_annotations: {summary: "The disk of a has 1kiB left, less than a tenth."}
+            exp_annotations:
+              summary: "The disk of a has 1kiB left, less than a tenth."
+              runbook_url: "docs/runbook.md#a-disk-fills"
       - alertname: RegistrarCertificateExpires
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar, instance: a}
-            exp_annotations: {summary: "The certificate of a is valid for 1d 0h 0m 0s yet."}
+            exp_annotations:
+              summary: "The certificate of a is valid for 1d 0h 0m 0s yet."
+              runbook_url: "docs/monitoring.md#registrarcertificateexpires"
           - exp_labels: {severity: warning, job: registrar, instance: a, of: storage}
-            exp_annotations: {summary: "The storage certificate of a is valid for 2d 0h 0m 0s yet."}
+            exp_annotations:
+              summary: "The storage certificate of a is valid for 2d 0h 0m 0s yet."
+              runbook_url: "docs/monitoring.md#registrarcertificateexpires"
       - alertname: RegistrarBackupOld
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar, instance: a}
-            exp_annotations: {summary: "The last backup of registrar is 2d 3h 0m 0s old."}
+            exp_annotations:
+              summary: "The last backup of registrar is 2d 3h 0m 0s old."
+              runbook_url: "docs/monitoring.md#registrarbackupold"
 
   - name: the only master crashes in a loop, and leads once in each life
     interval: 1m
@@ -125,7 +149,9 @@ tests:
         alertname: RegistrarLeaderChangesOften
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar}
-            exp_annotations: {summary: "The lead of registrar changed 4 times within an hour."}
+            exp_annotations:
+              summary: "The lead of registrar changed 4 times within an hour."
+              runbook_url: "docs/monitoring.md#registrarleaderchangesoften"
 
   - name: all masters are down
     interval: 1m
@@ -138,6 +164,7 @@ tests:
           - exp_labels: {severity: critical, job: registrar}
             exp_annotations:
               summary: "No master of registrar leads: agents are not admitted, and nothing can be changed."
+              runbook_url: "docs/runbook.md#no-leader"
 
   - name: the first backup fails, succeeds late, or is not scheduled
     interval: 1m
@@ -153,7 +180,9 @@ tests:
         alertname: RegistrarBackupMissing
         exp_alerts:
           - exp_labels: {severity: warning, job: failing}
-            exp_annotations: {summary: "Backups of failing are scheduled, but none has succeeded."}
+            exp_annotations:
+              summary: "Backups of failing are scheduled, but none has succeeded."
+              runbook_url: "docs/monitoring.md#registrarbackupmissing"
 
   - name: standbys that are unfit, down, dropped, restarting or of an earlier release, and a master alone
     interval: 1m
@@ -202,18 +231,28 @@ tests:
         alertname: RegistrarStandbyNotInOrder
         exp_alerts:
           - exp_labels: {severity: warning, job: unfit, instance: b}
-            exp_annotations: {summary: "The standby b could not take over. Stop any rollout; 'registrar status' says why."}
+            exp_annotations:
+              summary: "The standby b could not take over. Stop any rollout; 'registrar status' says why."
+              runbook_url: "docs/runbook.md#a-master-is-out-of-order"
           - exp_labels: {severity: warning, job: one-left, instance: b}
-            exp_annotations: {summary: "The standby b could not take over. Stop any rollout; 'registrar status' says why."}
+            exp_annotations:
+              summary: "The standby b could not take over. Stop any rollout; 'registrar status' says why."
+              runbook_url: "docs/runbook.md#a-master-is-out-of-order"
       - eval_time: 20m
         alertname: RegistrarNoStandby
         exp_alerts:
           - exp_labels: {severity: critical, job: unfit}
-            exp_annotations: {summary: "No standby of unfit could take over. Do not stop the leader; 'registrar status' says why."}
+            exp_annotations:
+              summary: "No standby of unfit could take over. Do not stop the leader; 'registrar status' says why."
+              runbook_url: "docs/monitoring.md#registrarnostandby"
           - exp_labels: {severity: critical, job: down}
-            exp_annotations: {summary: "No standby of down could take over. Do not stop the leader; 'registrar status' says why."}
+            exp_annotations:
+              summary: "No standby of down could take over. Do not stop the leader; 'registrar status' says why."
+              runbook_url: "docs/monitoring.md#registrarnostandby"
           - exp_labels: {severity: critical, job: dropped}
-            exp_annotations: {summary: "No standby of dropped could take over. Do not stop the leader; 'registrar status' says why."}
+            exp_annotations:
+              summary: "No standby of dropped could take over. Do not stop the leader; 'registrar status' says why."
+              runbook_url: "docs/monitoring.md#registrarnostandby"
 
   - name: an instance that never leads is no standby, and no sign that one is wanted
     interval: 1m
@@ -309,11 +348,17 @@ tests:
         alertname: RegistrarNoStandby
         exp_alerts:
           - exp_labels: {severity: critical, job: lost}
-            exp_annotations: {summary: "No standby of lost could take over. Do not stop the leader; 'registrar status' says why."}
+            exp_annotations:
+              summary: "No standby of lost could take over. Do not stop the leader; 'registrar status' says why."
+              runbook_url: "docs/monitoring.md#registrarnostandby"
           - exp_labels: {severity: critical, job: brief}
-            exp_annotations: {summary: "No standby of brief could take over. Do not stop the leader; 'registrar status' says why."}
+            exp_annotations:
+              summary: "No standby of brief could take over. Do not stop the leader; 'registrar status' says why."
+              runbook_url: "docs/monitoring.md#registrarnostandby"
           - exp_labels: {severity: critical, job: down}
-            exp_annotations: {summary: "No standby of down could take over. Do not stop the leader; 'registrar status' says why."}
+            exp_annotations:
+              summary: "No standby of down could take over. Do not stop the leader; 'registrar status' says why."
+              runbook_url: "docs/monitoring.md#registrarnostandby"
 
   - name: overdue records count by how late they are, or by a failure, whoever leads
     interval: 1m
@@ -340,13 +385,21 @@ tests:
         alertname: RegistrarRecordsOverdue
         exp_alerts:
           - exp_labels: {severity: warning, job: late, reason: clocks_disagree}
-            exp_annotations: {summary: "Records of late do not expire: clocks_disagree. 'registrar status' says which."}
+            exp_annotations:
+              summary: "Records of late do not expire: clocks_disagree. 'registrar status' says which."
+              runbook_url: "docs/monitoring.md#registrarrecordsoverdue"
           - exp_labels: {severity: warning, job: short, reason: grace}
-            exp_annotations: {summary: "Records of short do not expire: grace. 'registrar status' says which."}
+            exp_annotations:
+              summary: "Records of short do not expire: grace. 'registrar status' says which."
+              runbook_url: "docs/monitoring.md#registrarrecordsoverdue"
           - exp_labels: {severity: warning, job: fails, reason: removal_fails}
-            exp_annotations: {summary: "Records of fails do not expire: removal_fails. 'registrar status' says which."}
+            exp_annotations:
+              summary: "Records of fails do not expire: removal_fails. 'registrar status' says which."
+              runbook_url: "docs/monitoring.md#registrarrecordsoverdue"
           - exp_labels: {severity: warning, job: unreadable, reason: stamp_unreadable}
-            exp_annotations: {summary: "Records of unreadable do not expire: stamp_unreadable. 'registrar status' says which."}
+            exp_annotations:
+              summary: "Records of unreadable do not expire: stamp_unreadable. 'registrar status' says which."
+              runbook_url: "docs/monitoring.md#registrarrecordsoverdue"
 
   - name: voters that are up have no connection
     interval: 1m
@@ -384,13 +437,21 @@ tests:
         alertname: RegistrarVotersUnconnected
         exp_alerts:
           - exp_labels: {severity: critical, job: cut, instance: b}
-            exp_annotations: {summary: "The master b has no connection to a voter that is up. 'registrar status' says which."}
+            exp_annotations:
+              summary: "The master b has no connection to a voter that is up. 'registrar status' says which."
+              runbook_url: "docs/monitoring.md#registrarvotersunconnected"
           - exp_labels: {severity: critical, job: cut, instance: c}
-            exp_annotations: {summary: "The master c has no connection to a voter that is up. 'registrar status' says which."}
+            exp_annotations:
+              summary: "The master c has no connection to a voter that is up. 'registrar status' says which."
+              runbook_url: "docs/monitoring.md#registrarvotersunconnected"
           - exp_labels: {severity: critical, job: mixed, instance: b}
-            exp_annotations: {summary: "The master b has no connection to a voter that is up. 'registrar status' says which."}
+            exp_annotations:
+              summary: "The master b has no connection to a voter that is up. 'registrar status' says which."
+              runbook_url: "docs/monitoring.md#registrarvotersunconnected"
           - exp_labels: {severity: critical, job: five, instance: b}
-            exp_annotations: {summary: "The master b has no connection to a voter that is up. 'registrar status' says which."}
+            exp_annotations:
+              summary: "The master b has no connection to a voter that is up. 'registrar status' says which."
+              runbook_url: "docs/monitoring.md#registrarvotersunconnected"
 
   - name: the voters without a connection are not up
     interval: 1m

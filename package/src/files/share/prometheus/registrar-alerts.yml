@@ -1,5 +1,5 @@
 # Alerts for Prometheus (rule_files). They expect one job a cluster, in which each master is a target;
-# docs/monitoring.md says of each what to do.
+# each runbook_url is a path within the package, and docs/monitoring.md says how to make links of them.
 groups:
   - name: registrar
     rules:
@@ -10,6 +10,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No master of {{ $labels.job }} leads: agents are not admitted, and nothing can be changed."
+          runbook_url: "docs/runbook.md#no-leader"
 
       - alert: RegistrarMasterAway
         expr: up == 0 and on (job, instance) present_over_time(master_elected[1d])
@@ -17,6 +18,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The master {{ $labels.instance }} does not answer."
+          runbook_url: "docs/monitoring.md#registrarmasteraway"
 
       - alert: RegistrarStandbyNotInOrder
         expr: master_in_order == 0 and on (job, instance) master_elected == 0
@@ -24,6 +26,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The standby {{ $labels.instance }} could not take over. Stop any rollout; 'registrar status' says why."
+          runbook_url: "docs/runbook.md#a-master-is-out-of-order"
 
       - alert: RegistrarNoStandby
         # A standby of a release without these gauges counts as able. The part after "and" spares a leader that is meant
@@ -42,6 +45,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No standby of {{ $labels.job }} could take over. Do not stop the leader; 'registrar status' says why."
+          runbook_url: "docs/monitoring.md#registrarnostandby"
 
       - alert: RegistrarVotersUnconnected
         # A voter cannot tell a peer that is down from one that is cut off. If it misses more voters than are down, one
@@ -53,6 +57,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The master {{ $labels.instance }} has no connection to a voter that is up. 'registrar status' says which."
+          runbook_url: "docs/monitoring.md#registrarvotersunconnected"
 
       - alert: RegistrarLeaderChangesOften
         # A counter that is 1 again after every crash does not increase; the registry's epoch does.
@@ -61,12 +66,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The lead of {{ $labels.job }} changed {{ $value | humanize }} times within an hour."
+          runbook_url: "docs/monitoring.md#registrarleaderchangesoften"
 
       - alert: RegistrarMasterRestartsOften
         expr: changes(master_start_timestamp_seconds[1h]) > 3
         labels: {severity: warning}
         annotations:
           summary: "The master {{ $labels.instance }} started {{ $value }} times within an hour."
+          runbook_url: "docs/monitoring.md#registrarmasterrestartsoften"
 
       - alert: RegistrarCommitsSlow
         expr: histogram_quantile(0.99, sum by (job, le) (rate(registrar_commit_seconds_bucket[5m]))) > 0.5
@@ -74,6 +81,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "One commit in a hundred of {{ $labels.job }} takes {{ $value | humanizeDuration }} or more."
+          runbook_url: "docs/monitoring.md#registrarcommitsslow"
 
       - alert: RegistrarOperationsFail
         expr: sum by (job, kind) (rate(registrar_failures_total[5m])) > 0
@@ -81,6 +89,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Operations of {{ $labels.job }} fail: {{ $labels.kind }}."
+          runbook_url: "docs/runbook.md#writes-fail"
 
       - alert: RegistrarAgentsMissing
         expr: failover_missing > 0.1 * failover_recovered
@@ -88,6 +97,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value | humanize }} agents of {{ $labels.job }} have not come back since {{ $labels.instance }} leads."
+          runbook_url: "docs/monitoring.md#registraragentsmissing"
 
       - alert: RegistrarAgentsUnreachable
         expr: registrar_agents_by_state{state="unreachable"}
@@ -96,6 +106,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanize }} agents of {{ $labels.job }} are unreachable, more than one in twenty."
+          runbook_url: "docs/monitoring.md#registraragentsunreachable"
 
       - alert: RegistrarDiskFull
         expr: registrar_disk_free_bytes < 0.1 * registrar_disk_size_bytes
@@ -103,6 +114,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left, less than a tenth."
+          runbook_url: "docs/runbook.md#a-disk-fills"
 
       - alert: RegistrarCertificateExpires
         expr: http_certificate_expiry_timestamp_seconds - time() < 14 * 86400
@@ -111,6 +123,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The {{ with $labels.of }}{{ . }} {{ end }}certificate of {{ $labels.instance }} is valid for {{ $value | humanizeDuration }} yet."
+          runbook_url: "docs/monitoring.md#registrarcertificateexpires"
 
       - alert: RegistrarBackupOld
         expr: abs(time() - registrar_last_backup_timestamp_seconds) > 2 * 86400
@@ -118,6 +131,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The last backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old."
+          runbook_url: "docs/monitoring.md#registrarbackupold"
 
       - alert: RegistrarBackupMissing
         expr: count by (job) (registrar_last_backup_secs == 0 and registrar_backup_interval_seconds > 0)
@@ -125,6 +139,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Backups of {{ $labels.job }} are scheduled, but none has succeeded."
+          runbook_url: "docs/monitoring.md#registrarbackupmissing"
 
       - alert: RegistrarRecordsOverdue
         # Without a second clock some records are always late by the downtime, so lateness counts, not their number.
@@ -135,3 +150,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Records of {{ $labels.job }} do not expire: {{ $labels.reason }}. 'registrar status' says which."
+          runbook_url: "docs/monitoring.md#registrarrecordsoverdue"

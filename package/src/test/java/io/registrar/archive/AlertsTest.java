@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +50,19 @@ class AlertsTest {
     List<String> alerts = found("- alert: (.*)", ALERTS);
     assertThat(alerts).hasSizeGreaterThan(5);
     assertThat(found("^## (Registrar.*)", MANUAL)).isEqualTo(alerts);
+  }
+
+  @Test
+  void eachNamesASectionOfTheManual() throws IOException {
+    List<String> rules = List.of(Files.readString(ALERTS).split("- alert: ", -1));
+    assertThat(rules).hasSizeGreaterThan(5);
+    for (String rule : rules.subList(1, rules.size())) {
+      Matcher url = Pattern.compile("(?m)^ +runbook_url: \"(docs/.+)#(.+)\"$").matcher(rule);
+      assertThat(url.find()).as("a runbook_url in %s", rule).isTrue();
+      assertThat(found("^## (.*)", Checkout.file(url.group(1))))
+          .map(heading -> heading.toLowerCase(Locale.ROOT).replace(' ', '-'))
+          .contains(url.group(2));
+    }
   }
 
   @Tag("slow")
