@@ -1,5 +1,5 @@
 /*
- * Bootstrap: section 10 of docs/replicated-log-protocol.md. README.md says how to read and run it.
+ * Bootstrap: section 10 of backend-replicated-log/docs/protocol.md. README.md says how to read and run it.
  *
  * Members 0, 1 and 2 start on the empty disks 0, 1 and 2. Member 0 is the founder. A disk is an
  * incarnation. Up to NEW_DISKS times, a process starts on a new disk under any of these ids.

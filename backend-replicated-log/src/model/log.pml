@@ -1,6 +1,6 @@
 /*
  * Choosing entries, changing members and replacing lost disks: sections 3, 4, 5, 7 and 8 of
- * docs/replicated-log-protocol.md. README.md says how to read and run it.
+ * backend-replicated-log/docs/protocol.md. README.md says how to read and run it.
  *
  * A disk is an incarnation. Disks 0, 1 and 2 have begun the log. Disks 3 and 4 are learners, with
  * the ids ID3 and ID4: an id below 3 makes a replacement, and id 3 an added member. No step loses a

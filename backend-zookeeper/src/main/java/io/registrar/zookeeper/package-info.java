@@ -5,7 +5,7 @@
  * <p>Start at {@link io.registrar.zookeeper.ZooKeeperStorageProvider}. {@code Layout} says which
  * nodes there are; {@code ZooKeeperSession} commits, and {@code ZooKeeperCommitResolver} resolves a
  * commit whose reply was lost; {@code RecordFetch} reads many records at a time. {@code
- * docs/storage-protocols.md} has the whole picture.
+ * backend-zookeeper/README.md} has the whole picture.
  *
  * <p>Internal, except for {@link io.registrar.zookeeper.ZooKeeperStorageProvider}.
  */

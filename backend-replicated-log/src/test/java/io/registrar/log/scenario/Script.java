@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The commands of a scenario; {@code docs/replicated-log-protocol.md} lists them. */
+/** The commands of a scenario; {@code backend-replicated-log/docs/protocol.md} lists them. */
 final class Script {
   private final World world;
 

@@ -1,6 +1,6 @@
 /**
  * Multi-Paxos as a pure state machine: {@link Replica#step} takes an input and returns what to
- * write, send and deliver. {@code docs/replicated-log-protocol.md} explains the protocol.
+ * write, send and deliver. {@code backend-replicated-log/docs/protocol.md} explains the protocol.
  *
  * <p>Each package uses only those before it: {@code wire}, {@code model}, {@code message}, {@code
  * step}, {@code state}, {@code replication}, {@code leader}, {@code membership}, and this one,

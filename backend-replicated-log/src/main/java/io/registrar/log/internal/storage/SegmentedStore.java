@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores records, each with a checksum and a sequence number, in segment files pre-filled with
- * zeros. {@code docs/replicated-log-disk.md} describes the format, and how a torn write is
+ * zeros. {@code backend-replicated-log/docs/disk.md} describes the format, and how a torn write is
  * distinguished from damage.
  *
  * <p>A damaged store returns and accepts no records until {@link #setAside}, because the remaining

@@ -3,7 +3,7 @@
  * SegmentedStore} opens a directory: {@code LogScan} finds the end or damage, {@code Segments}
  * appends, {@code Frame} is a record in a file. {@code ReplicaDirectory}, {@code Directory} and
  * {@code SegmentFile} abstract the file system, so that tests can fail it. See {@code
- * docs/replicated-log-disk.md}.
+ * backend-replicated-log/docs/disk.md}.
  *
  * <p>Internal: any release may change it.
  */

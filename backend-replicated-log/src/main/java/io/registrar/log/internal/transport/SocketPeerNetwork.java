@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A {@link PeerNetwork} over long-lived TCP connections, with or without TLS. See {@code
- * docs/replicated-log-network.md}, and {@link PeerLink} for the rules between two members.
+ * backend-replicated-log/docs/network.md}, and {@link PeerLink} for the rules between two members.
  *
  * <p>Frames reach the receiver on the thread that read them, and {@link #send} writes on the
  * calling thread unless that could block. {@link #close} waits for the network's threads, so a

@@ -3,7 +3,7 @@
  * connection passes {@code PeerServer}, {@code ConnectionLimiter} and {@code ConnectionHandshake};
  * {@code Dialer} makes outgoing ones. {@code PeerStream} is one connection with its queue, {@code
  * PeerLink} all streams with one member, {@code PeerConnections} all links. See {@code
- * docs/replicated-log-network.md}.
+ * backend-replicated-log/docs/network.md}.
  *
  * <p>Internal: any release may change it.
  */
