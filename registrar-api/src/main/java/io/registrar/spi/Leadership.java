@@ -28,7 +28,11 @@ public interface Leadership extends AutoCloseable {
    * and holds no secret.
    *
    * <p>Reads from memory, and neither blocks nor throws. The master has already stopped serving
-   * when it asks. Without an answer in 100 ms, it gives its listeners a general reason.
+   * when it asks. Without an answer in 100 ms, it gives its listeners a general reason, as it does
+   * if the answer is blank or the method throws. So note the reason in a volatile field before
+   * {@link #awaitEnd} returns. The master does not ask about a lease that it has released itself,
+   * and if a commit is fenced before the lease ends, it reports that instead. A program finds the
+   * text in the {@code explanation()} of the {@code LeaderEnd} that its listener receives.
    *
    * @return empty by default
    * @since 1.7.0

@@ -158,7 +158,7 @@ public interface Storage extends AutoCloseable {
    * A file that this storage uses, and that somebody has deleted. Writes to such a file still
    * succeed, but are gone at the next start. While the result is present, the master is out of
    * order and its log names the file. So never report a file that the engine has removed itself, or
-   * has not created yet.
+   * has not created yet. A program finds the file in the explanation of its elector's health.
    *
    * <p>The result may also be a file or directory that exists, but has taken the place of the one
    * that this storage opened, as after a mount. An elector then does not lead this storage anew,

@@ -40,7 +40,9 @@ public final class Faults {
 
   /**
    * The registry is kept in files below this directory, and in nothing else: the kit may change,
-   * delete and roll back any of them while the storage is closed (rule 7.1).
+   * delete and roll back any of them while the storage is closed (rule 7.1). It also deletes them
+   * under an open storage, and expects {@code Storage.deletedFile} to notice. A backend without
+   * that method still passes, and its report says that it lacks it.
    */
   public Faults withFiles(Place place) {
     return with(FILES, place);

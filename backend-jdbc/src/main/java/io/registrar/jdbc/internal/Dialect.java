@@ -19,6 +19,16 @@ import org.jdbi.v3.core.Handle;
  *
  * <p>Implementations are thread-safe. Unless a method has a deadline it may block: its caller ends
  * it with {@link Connection#abort}. Connections are in auto-commit mode, and must be left so.
+ *
+ * <p>To add a database, implement this interface, with the statements that {@code Sql} lists and a
+ * {@code SqlRecords}, in a package beside {@code internal.postgres} and {@code internal.mysql}.
+ * Choose it by its URL in {@code JdbcStorageProvider.readUrl}, and subclass the kit as {@code
+ * MariaDbTckTest} does. {@code MariaDbTest} and {@code MariaDbFailoverTest} show what the kit
+ * cannot cause.
+ *
+ * <p>Compare keys as bytes, not by a collation. Check what a failed statement leaves of its
+ * transaction, what a suspended client keeps locked, whether others can see a commit before it is
+ * durable, and what the driver's {@code abort} does.
  */
 public interface Dialect {
   /** The whole URL. */
