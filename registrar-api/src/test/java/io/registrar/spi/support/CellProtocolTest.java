@@ -13,7 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The rules of {@link CellProtocol}, by simulation. After every event, at most one leads. */
+/**
+ * The rules of {@link CellProtocol}, by simulation. After every event, at most one leads.
+ *
+ * <p>After a change to the election, simulate more seeds: {@code bin/test registrar-api
+ * CellProtocolTest -Dtest.cases=20000}.
+ */
 class CellProtocolTest {
   private static final int SEEDS = ThisRun.cases(40, 240);
   private static final long FIRST_SEED = ThisRun.seed(0);
