@@ -46,8 +46,25 @@ class CompatibilityPageTest {
   }
 
   @Test
+  void theShortPageKeepsEveryResultButKept() {
+    String full =
+        CompatibilityPage.of(
+            List.of(
+                report("one", result("2.1", Verdict.KEPT)),
+                report("two", result("2.1", Verdict.BROKEN), result("2.2", Verdict.KEPT))),
+            List.of("three"));
+    assertThat(ShortCompatibilityPage.of(full))
+        .contains(CompatibilityPage.WITHOUT + "three.")
+        .contains("| two | **broken** | 2.1 |")
+        .contains("| one | no test | 1.1, 1.2, 1.3, 1.4, 2.2,")
+        .contains("Each storage has met 1 or 2 tests")
+        .contains("- 7.4: known to the backend alone")
+        .doesNotContain("| kept |", "## Test runs");
+  }
+
+  @Test
   void thePageOfTheDocumentationHasEveryStorage() throws Exception {
-    List<String> named = new ArrayList<>(cells(lineThatBegins("| rule |")));
+    List<String> named = new ArrayList<>(cells(lineThatBegins("| property |")));
     Files.readAllLines(PAGE).stream()
         .filter(line -> line.startsWith(CompatibilityPage.WITHOUT))
         .map(line -> line.substring(CompatibilityPage.WITHOUT.length(), line.length() - 1))
@@ -66,7 +83,9 @@ class CompatibilityPageTest {
         rows.add(cells(line).get(0));
       }
     }
-    assertThat(rows).as(STALE).containsAll(ContractRules.numbers());
+    assertThat(lineThatBegins("Each storage has met "))
+        .as(STALE)
+        .endsWith(": " + String.join(", ", ContractRules.numbers()) + ".");
     for (Capability capability : Capability.values()) {
       assertThat(rows).as(STALE).contains("`" + capability + "`");
     }
@@ -74,16 +93,17 @@ class CompatibilityPageTest {
 
   @Test
   void noStorageOfTheDocumentationBreaksARule() throws Exception {
-    for (String storage : cells(lineThatBegins("| rule |")).stream().skip(1).toList()) {
+    for (String storage : cells(lineThatBegins("| property |")).stream().skip(1).toList()) {
       assertThat(lineThatBegins("| " + storage + " |")).contains("Keeps the contract");
     }
+    assertThat(Files.readString(PAGE)).doesNotContain("**broken**");
   }
 
   @Test
   void everyStorageOfTheDocumentationHasMetEveryTestOfTheKit() throws Exception {
-    assertThat(cells(lineThatBegins("| tests in the kit |")).stream().skip(1))
+    assertThat(lineThatBegins("Each storage has met "))
         .as(STALE)
-        .containsOnly(Integer.toString(ContractRules.testCount()));
+        .startsWith("Each storage has met " + ContractRules.testCount() + " tests,");
   }
 
   @Test
@@ -93,8 +113,7 @@ class CompatibilityPageTest {
   }
 
   @Test
-  void theExplanationOfGapsIsGeneratedAndOmitsNoPart() throws Exception {
-    assertThat(Files.readString(PAGE)).as(STALE).contains(gaps());
+  void theExplanationOfGapsOmitsNoPart() throws Exception {
     assertThat(Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("- ")))
         .isNotEmpty()
         .allSatisfy(part -> assertThat(gaps()).contains(part.substring(2, part.indexOf(':'))));
