@@ -17,10 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The fault campaign on each storage; {@code docs/fault-campaign.md} describes it and its
- * properties.
- */
+/** The fault campaign on each storage; this module's README describes it and its properties. */
 @Tag("long")
 class FaultCampaignTest {
   private static final String MUTANT = System.getProperty("campaign.mutant", "");

@@ -24,7 +24,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Keyed writes at full rate, in terms that are shorter than the retention and have no other
- * machine's clock; {@code docs/fault-campaign.md} has the command.
+ * machine's clock. Receipts and heap must stop growing.
+ *
+ * <p>Run it with {@code bin/test cluster-tests/campaign ReceiptsLevelOffTest
+ * -Dreceipts.storages=log}. It takes at least ten minutes ({@code receipts.seconds}) on each of
+ * {@code log} and {@code postgresql}, with a heap of 3 GB ({@code receipts.heap}).
  */
 @Tag("long")
 class ReceiptsLevelOffTest {

@@ -11,6 +11,10 @@ import java.util.TreeMap;
 /**
  * Checks that one order of the writes explains all that was seen. Each write stores its own
  * position, so there is no order to search for: the checker replays the one that was shown.
+ *
+ * <p>A refusal commits nothing, so a deposed leader may refuse by an old state, just as it may
+ * serve an old read. The checker demands only that the state is a true one, and includes what that
+ * master had acknowledged.
  */
 final class Checker {
   private final List<Call> calls;

@@ -5,7 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks that current reads end in time, and miss nothing that was acknowledged before them. */
+/**
+ * Checks that current reads end in time, and miss nothing that was acknowledged before them.
+ *
+ * <p>A read ends within its limit of 2 s and a margin of 1 s, not counting the time for which its
+ * process stood still.
+ */
 final class CurrentReadRules {
   // By the time of its answer, each call that acknowledged a later position than all before it.
   private final TreeMap<Long, Call> furthest = new TreeMap<>();

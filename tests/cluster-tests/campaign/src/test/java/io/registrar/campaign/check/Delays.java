@@ -11,6 +11,10 @@ import java.util.stream.Collectors;
 /**
  * The time that a busy machine has taken from each process, which excuses what is judged by the
  * clock. Times are in microseconds. Thread-safe.
+ *
+ * <p>Time for which a process waits for a processor or for the real disk does not count towards a
+ * trial's 25 s without an acknowledgement. The end of a term is excused if such a wait reached 0.3
+ * s within one second during the 7 s before.
  */
 public final class Delays {
   /** The process that carries all links, and the real disk under all simulated ones. */

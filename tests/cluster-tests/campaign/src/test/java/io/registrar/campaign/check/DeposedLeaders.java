@@ -11,6 +11,10 @@ import java.util.function.Consumer;
  * which was sent after this master's term began, and which another acknowledged. The order in which
  * terms begin proves nothing, because a master may be paused between its election and its term.
  * Times are in microseconds. Thread-safe.
+ *
+ * <p>Both the master's listener and its health must say so within its lease, the elector's patience
+ * of 5 s and a margin of 3 s. That makes 9 s on a log of three and 18 s elsewhere, not counting the
+ * time for which its process stood still. This holds during all faults.
  */
 public final class DeposedLeaders {
   /** The elector's default. */

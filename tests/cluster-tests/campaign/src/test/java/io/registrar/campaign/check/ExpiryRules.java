@@ -10,6 +10,18 @@ import java.util.function.LongConsumer;
 /**
  * Checks that no record expires early, and that each goes when it is due. Times are true ones, in
  * microseconds since the campaign's start. Thread-safe.
+ *
+ * <p>No lease is removed before its retention has passed since its last write. On a log of three,
+ * an early removal is excused if two masters' clocks were wrong in the same direction within seven
+ * minutes, because expiry trusts two clocks that agree. The other storages have no second clock
+ * here, so nothing is excused on them.
+ *
+ * <p>Every lease is removed before leaders have served for twice its retention plus 10 s. Only time
+ * in which renewals commit promptly counts, and time in earlier terms counts half. The count begins
+ * again after a clock was wrong.
+ *
+ * <p>No listener sees a removal without the effect of its {@code onExpiry} operation, or the effect
+ * without the removal.
  */
 public final class ExpiryRules {
   /** For the 3 s that a second clock adds, the pause between rounds, and a busy machine. */

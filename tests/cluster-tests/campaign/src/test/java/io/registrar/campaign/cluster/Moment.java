@@ -1,6 +1,12 @@
 package io.registrar.campaign.cluster;
 
-/** An event that opens a narrow window. All are seen from outside the product. */
+/**
+ * An event that opens a narrow window. All are seen from outside the product.
+ *
+ * <p>A fault follows its moment by a millisecond or more, and a signal by tens of them on a busy
+ * machine. The campaign takes any sync for a commit or a vote, also the sync of a witness or a
+ * lease.
+ */
 public enum Moment {
   /** A machine that stores the records has begun a sync. */
   COMMIT_IN_FLIGHT,

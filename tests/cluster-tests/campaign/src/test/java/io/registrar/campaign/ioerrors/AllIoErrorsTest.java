@@ -20,7 +20,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lists the sites at which masters touch their files, and fails each. */
+/**
+ * Lists the sites at which masters touch their files, and fails each.
+ *
+ * <p>The test needs Linux and gcc, and preloads a library into real electors. A site is a call, a
+ * file and a thread in one phase of a master's life. The test fails each site once and for a few
+ * seconds, under {@code STANDBY} and {@code EXIT}. It covers a log of one with and without an
+ * election, a leader and a standby of three, and both engines of LevelDB.
+ *
+ * <p>Within 30 s after the disk works again, the master writes, or has ended. To stay out of order
+ * is a failure. The message of an end names the file and the cause, and advises no repair of sound
+ * files. Where an engine of LevelDB drops the cause, the message names the call. The next start has
+ * every acknowledged write, and no refused one. No thread spins, and no thread or open file
+ * outlives the elector.
+ *
+ * <p>{@code -Dio.atOnce} sets how many cases run side by side (24). The library cannot fail a store
+ * into mapped memory, {@code fstat}, or the {@code fread} of native LevelDB. It fails a {@code
+ * close} only if the file was open for writing. No case has two separate faults, or a power loss
+ * after an error.
+ */
 @Tag("long")
 class AllIoErrorsTest {
   @Test
