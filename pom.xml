@@ -893,7 +893,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Looks for mistakes that no test notices: see docs/testing.md. It takes too long for CI. -->
+      <!-- Looks for mistakes that no test notices: see tests/README.md. It takes too long for CI. -->
       <id>pit</id>
       <properties>
         <!-- A guard is mostly lost with one call or one condition. The condition of a filter is what a lambda returns. -->

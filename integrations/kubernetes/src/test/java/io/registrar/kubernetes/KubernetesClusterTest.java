@@ -20,6 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Types every command of the archive's docs/kubernetes.md into a real cluster, and disturbs the
  * masters under the fleet. The logs are in target/cluster.
+ *
+ * <p>It fetches its programs into {@code ~/.cache/registrar-kubernetes}. The cluster lives in
+ * private namespaces with no route out, and changes no setting of the machine.
  */
 @Tag("long")
 class KubernetesClusterTest {

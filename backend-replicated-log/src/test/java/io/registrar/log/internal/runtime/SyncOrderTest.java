@@ -10,7 +10,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** No vote, promise or answer leaves a replica before what it depends on is synced. */
+/**
+ * No vote, promise or answer leaves a replica before what it depends on is synced.
+ *
+ * <p>The test runs the real {@code ReplicaDriver} and {@code StoreWriter} of one to five members on
+ * stores in memory. A seed decides how long each append, sync, segment roll and truncation is held,
+ * and what happens meanwhile: messages, requests, failed writes, power losses, a lost disk or a
+ * shutdown. In the end every member must vote and apply a new entry. The test gives the ticks
+ * itself and keeps the number of voters fixed, so it sees nothing of {@code ReplicaThreads} or the
+ * real clock.
+ */
 class SyncOrderTest {
   private static final int FEW = 50;
   private static final long FROM = ThisRun.seed(1);

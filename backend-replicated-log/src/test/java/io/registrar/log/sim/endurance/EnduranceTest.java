@@ -17,6 +17,12 @@ import org.junit.jupiter.api.Test;
 /**
  * The protocol core on poor links and disks. {@code -Dtest.seed} and {@code -Dtest.cases} choose
  * the seeds, and {@code -Dendurance.hardships} restricts what they may draw.
+ *
+ * <p>R2: the leader keeps its lease. R3: a leader is elected, and its commits and reads take at
+ * most a few of the rounds that the disks and links demand. R4: what waits for a disk stays within
+ * its bound. R5: the leader truncates its log, however slowly a member catches up.
+ *
+ * <p>{@code -Dendurance.trace=true} prints every message.
  */
 class EnduranceTest {
   private static final long FROM = ThisRun.seed(1);

@@ -1,8 +1,8 @@
 package io.registrar.log.sim.oracle;
 
 /**
- * A run broke an invariant. The name is that of the list in docs/testing.md (I1 to I21); a run ends
- * at its first violation.
+ * A run broke an invariant. The name is that of the list in this module's docs/simulator.md (I1 to
+ * I21); a run ends at its first violation.
  */
 public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1;

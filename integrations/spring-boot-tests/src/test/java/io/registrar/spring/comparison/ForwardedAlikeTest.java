@@ -17,6 +17,10 @@ import org.springframework.boot.SpringBootVersion;
 
 /**
  * Sends generated requests to a leader and through its standby, and compares what comes of them.
+ *
+ * <p>Only the differences and refusals that docs/forwarding.md lists may occur. Each seed picks one
+ * value of every {@code Dimension}. The test needs the address 127.0.0.2, which macOS lacks by
+ * default. {@code -Dforwarding.log=WARN} shows the applications' logs.
  */
 class ForwardedAlikeTest {
   private static final long SEED = ThisRun.seed(1);
