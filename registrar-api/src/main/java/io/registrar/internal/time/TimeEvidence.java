@@ -22,8 +22,9 @@ import java.util.Optional;
  *       known of the clocks that issued the stamps.
  * </ol>
  *
- * <p>Each method below is one bound, with its argument. {@code docs/expiry-rules.md} has the rules
- * that follow from them, and {@code ExpirySimulationTest} checks those against the true time.
+ * <p>Each method below is one bound, with its argument. {@code registrar-api/docs/expiry-rules.md}
+ * has the rules that follow from them, and {@code ExpirySimulationTest} checks those against the
+ * true time.
  *
  * @param wall the time by this machine's wall clock
  * @param led for how many milliseconds this term has lasted, by the monotonic clock

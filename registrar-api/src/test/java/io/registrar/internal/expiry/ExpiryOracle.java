@@ -12,7 +12,7 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * Judges expiry by the true time, and knows nothing of how the library decides. The numbers are
- * those of the rules in {@code docs/expiry-rules.md}.
+ * those of the rules in {@code registrar-api/docs/expiry-rules.md}.
  */
 final class ExpiryOracle {
   /** After a confirmed time, the library allows nothing for a clock that was slightly behind. */

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules of {@code docs/expiry-rules.md}, over {@linkplain Seeds seeded histories}. {@link
- * ExpiryOracle} checks at each removal that nothing goes early.
+ * The rules of {@code registrar-api/docs/expiry-rules.md}, over {@linkplain Seeds seeded
+ * histories}. {@link ExpiryOracle} checks at each removal that nothing goes early.
  */
 @Tag("release")
 class ExpirySimulationTest {
