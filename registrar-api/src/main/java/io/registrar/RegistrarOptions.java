@@ -230,6 +230,13 @@ public final class RegistrarOptions {
      * limit, {@link Registrar#applyAndWait} never runs an operation on the calling thread, which
      * could not be answered.
      *
+     * <p>Operations that were already sent get their real outcomes. The lease is released at most 4
+     * s after the limit, if the listeners and periodic tasks stop at once; the master waits up to
+     * 10 s for those that do not. A callback on an outcome may run for 5 s even under a shorter
+     * limit, so the lead may last until 7 s after it began. The term ends as {@code RESIGNED}, even
+     * if {@code startLeading} then throws the registrar's exception, and {@code afterLostLead}
+     * decides what follows. The stuck thread keeps the term's records in memory until it returns.
+     *
      * @since 1.1.0
      */
     public Builder operationLimit(Duration limit) {
@@ -278,7 +285,7 @@ public final class RegistrarOptions {
      * Names records that are dispensable if this program cannot decode them. Recovery then moves
      * each, byte for byte, to a kind that is never decoded ({@link io.registrar.record.SetAside}).
      * Readable records stay in place. {@link RecoveryException#unreadable} lists the records that
-     * made a recovery fail.
+     * made a recovery fail. An {@link OutOfMemoryError} sets nothing aside.
      */
     public Builder setAside(Collection<RecordKey> keys) {
       setAside = Set.copyOf(keys);
