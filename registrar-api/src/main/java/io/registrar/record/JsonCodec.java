@@ -24,6 +24,11 @@ import org.slf4j.LoggerFactory;
  * {@code @JsonAlias} is read under its former names, too, and written under the present one. Text
  * with U+0000 is refused, because not every engine can represent it.
  *
+ * <p>A put takes nearly twice the processor time if a component is declared as {@code Object}, as
+ * another interface than {@code List}, {@code Set} or {@code Map}, or as an array other than {@code
+ * byte[]}. The same holds if the type has its own {@code equals} or codec, or annotations of
+ * Jackson or JavaBeans that do more than rename a component.
+ *
  * @param <V> a {@code record}
  */
 public final class JsonCodec<V> implements Codec<V> {
