@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
  * Appends the history to a file, one entry per line, while this master leads. Resumes after the
  * file's last entry, so it also catches up on other leaders' terms. Commits never wait for it. A
  * stream has no last entry, so each term writes the whole history to it.
+ *
+ * <p>If the file {@code NAME} is empty because it was rotated, the position comes from {@code
+ * .NAME.last} beside it.
  */
 final class AuditFile {
   private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);

@@ -13,6 +13,9 @@ import java.util.Set;
 /**
  * Compares a master's records with a fleet's expected states. Acknowledged records must be present
  * and unchanged, and records that were never requested must be absent.
+ *
+ * <p>An unanswered request may have either outcome, and agents that were marked unreachable after a
+ * failover are counted separately.
  */
 final class FleetCheck {
   private static final ObjectMapper JSON = new ObjectMapper();

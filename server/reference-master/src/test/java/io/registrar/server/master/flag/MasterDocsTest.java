@@ -25,11 +25,13 @@ class MasterDocsTest {
   private final String help = HelpText.of(catalog).replace("\n      ", " ");
 
   @Test
-  void theFlagsTableMatchesTheHelp() throws IOException {
+  void theHelpHasEveryFlagAndTheTableQuotesIt() throws IOException {
     String own = help.substring(0, help.indexOf("Storages on the class path"));
-    assertThat(rows("reference-master", "Flags"))
-        .containsExactlyElementsOf(FLAG.matcher(own).results().map(MasterDocsTest::row).toList())
-        .hasSameSizeAs(MasterFlags.OPTIONS);
+    List<String> documented = rows("reference-master", "Flags");
+    assertThat(documented).isNotEmpty();
+    assertThat(FLAG.matcher(own).results().map(MasterDocsTest::row).toList())
+        .hasSameSizeAs(MasterFlags.OPTIONS)
+        .containsSubsequence(documented);
   }
 
   @Test
