@@ -30,7 +30,10 @@ import java.util.concurrent.CompletableFuture;
  * <p>Unlike the elector, an open port keeps the JVM alive: a master whose {@code main} has died
  * goes on leading. With the option {@code daemon=true}, it does not.
  *
- * <p>An elector may have several ports. Standbys redirect to the newest that is open.
+ * <p>An elector may have several ports. Standbys redirect to the newest that is open, and answer
+ * 503 once the leader has closed all. Ports that name the same {@code backup_dir} or {@code
+ * audit_file} share one schedule or writer, which runs with the options of the oldest open port.
+ * Nothing else is shared.
  *
  * <p>The options are those of the reference master's flags that concern its port, its logins and
  * its backups, with {@code -} or {@code _} between words; {@code docs/admin.md} lists them. The
