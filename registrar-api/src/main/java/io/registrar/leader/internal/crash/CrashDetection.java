@@ -20,6 +20,14 @@ import org.slf4j.LoggerFactory;
 /**
  * One elector's crash detection: its own port, and a monitor of the port of any other leader. Both
  * outlive terms and storages. Thread-safe.
+ *
+ * <p>The leader publishes its port in a {@link PortRecord}, and a standby holds a connection to it.
+ * {@link Suspicion} says when the connection's end counts as a crash. The standby then reads the
+ * lease, waits, and ends exactly that leadership unless it was renewed meanwhile, which {@link
+ * Renewals} sees to if the leader lives. On SQL, a renewal moves the lease's expiry, and the
+ * deposal has the lease expire if its term and expiry are unchanged. On ZooKeeper, a renewal raises
+ * the version of the node {@code election}, and the deposal deletes the leader's node if that
+ * version is unchanged.
  */
 public final class CrashDetection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CrashDetection.class);
