@@ -9,7 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
-/** Decides whether the server's clock is another machine's, by what either end sees. */
+/**
+ * Decides whether the server's clock is another machine's, by what either end sees.
+ *
+ * <p>It is if the URL's host is not an address of the master's machine. It also is if that host is
+ * a loopback address but the server sees its client come from elsewhere, as behind a proxy beside
+ * the master; this needs Linux. On Linux, a server whose {@code @@hostname} is the master's host
+ * name never counts. A container with a name and an address of its own counts as another machine,
+ * even if it shares the master's clock.
+ */
 final class MySqlClock {
   /**
    * The server does not tell its own address, so its view is that of names: it has another than
