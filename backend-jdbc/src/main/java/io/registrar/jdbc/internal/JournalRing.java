@@ -12,6 +12,11 @@ import java.util.OptionalInt;
  *
  * <p>An entry has the marks (hashes) of the headers before and after its commit, and is reached
  * only by walking back from the head. So an entry left by another history is not found.
+ *
+ * <p>The rings hold 21,056 rows and at most 224 MiB of keys per registry. Standbys reread
+ * everything after a commit with over 1 MiB of keys, a restore, or a backlog over 48 MiB. On
+ * PostgreSQL, a leader that cannot write the journal warns, commits without it, and retries within
+ * a minute.
  */
 public final class JournalRing {
   /** For entries of up to 2 KiB, 16 KiB, 128 KiB and 1 MiB. */

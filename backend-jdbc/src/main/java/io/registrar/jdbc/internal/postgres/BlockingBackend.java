@@ -6,6 +6,10 @@ import org.jdbi.v3.core.Handle;
 /**
  * A PostgreSQL backend that blocks access to the head row and is not itself blocked.
  *
+ * <p>A takeover, or the resolution of a lost response, terminates an idle one after 200 ms and a
+ * busy one after 2 seconds. Ordinary commits spare busy ones, and with synchronous replicas
+ * everybody does. Only a superuser can terminate a superuser's transaction.
+ *
  * @param process its pid; 0 for a prepared transaction, which has none
  * @param who its user, with the application name in brackets
  * @param doing its current activity

@@ -17,6 +17,9 @@ import org.jdbi.v3.core.Handle;
 /**
  * Finds the roles that may write our tables, other than superusers, providers' administrator roles,
  * the tables' owner, our own role and the members of these. Changes nothing.
+ *
+ * <p>It covers direct and inherited rights to write or to add a trigger. It does not look for
+ * readers, or for writes through rules or {@code SECURITY DEFINER} functions.
  */
 final class OtherWriters {
   private static final String QUERY = SqlScripts.text("other-writers.sql");

@@ -13,6 +13,12 @@ import org.jspecify.annotations.Nullable;
  * Marks each query so that Pgpool sends it to the primary. The connection does that, so that no
  * query can be forgotten: the session that is set up and checked must be the one that is read, and
  * a snapshot's head and pages must come from one transaction.
+ *
+ * <p>Without {@code app_name_redirect_preference_list}, Pgpool may still have a replica parse a
+ * query. With {@code disable_load_balance_on_write = dml_adaptive}, it then closes the connection
+ * that creates the tables, and logs {@code kind mismatch}. Even with that list, Pgpool opens a
+ * session on the replica for each connection, and closes the connection when that session times
+ * out.
  */
 final class PrimaryHint implements InvocationHandler {
   /** Pgpool sees it only if nothing comes before it, not even a space. */
