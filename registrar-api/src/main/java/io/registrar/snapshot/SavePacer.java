@@ -11,6 +11,9 @@ import java.util.function.LongSupplier;
  * [For embedders] Slows a save down while a registrar commits: a save at full speed takes processor
  * time that the commits need. Pass it to {@link SnapshotFile#save} as the progress, and the save
  * pauses for two thirds of the time. Use one instance per save.
+ *
+ * <p>While a million records are saved from LevelDB, a caller keeps about nine tenths of its rate
+ * of writes, and the save needs under 2 MB of heap ({@code SaveCostTest}).
  */
 public final class SavePacer implements Progress {
   private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
