@@ -5,7 +5,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The credentials file. Changes take effect within two seconds. Thread-safe. */
+/**
+ * The credentials file. Changes take effect within two seconds. Thread-safe.
+ *
+ * <p>Logging in with generated secrets lowers the rate of requests by less than a tenth ({@code
+ * LoginCostTest}).
+ */
 public final class CredentialsFile {
   private final WatchedFiles<Credentials> watched;
 
