@@ -74,7 +74,9 @@ public class LeaderElector implements AutoCloseable {
    * Begins to set up an elector.
    *
    * @param storage the name of one on the class path: {@code replicated_log}, {@code jdbc}, {@code
-   *     zookeeper}, {@code leveldb}, {@code in_memory} or a third party's
+   *     zookeeper}, {@code leveldb}, {@code in_memory} or a third party's. On {@code in_memory} the
+   *     elector ignores the witness, so that a test can run in a real work directory. It leads an
+   *     empty registry, and warns if the directory has a witness of that registry's name.
    * @param workDirectory this instance's own; it is created if need be. The log and LevelDB keep
    *     the records there, so they need a disk that lasts. On other storages, a master that loses
    *     the directory loses its witness.
