@@ -80,6 +80,7 @@ build() {
 
 # Sets archive to the class-data archive of this program and this java, if there is one. The first start has it made,
 # beside the program and at low priority. Whatever goes wrong with it, the program starts, only slower.
+# It saves a start about a third of its processor time. Java 17 ignores it for jars whose path has a space; 25 does not.
 share_classes() {
   # A directory of the user's own alone: java believes what is in there.
   cache=${CACHE_DIRECTORY:-${XDG_CACHE_HOME:-${HOME:-}/.cache}/registrar}
