@@ -50,7 +50,7 @@ class NamedStorageTest {
     assertThatThrownBy(StorageSource.named("leveldb", odd, Map.of())::open)
         .isInstanceOf(IncompatibleException.class)
         .hasMessageStartingWith(odd.toString())
-        .hasMessageEndingWith("choose another leveldb_path");
+        .hasMessageContaining("check leveldb_path,");
   }
 
   @Test
