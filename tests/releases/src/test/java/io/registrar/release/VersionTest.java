@@ -19,6 +19,7 @@ class VersionTest {
     "tutorial, registrar-bom</artifactId><version>(.*?)<",
     "tutorial, registrar-(\\d\\S*?)(?:[.]tar|/)",
     "spring-boot, registrar-bom</artifactId><version>(.*?)<",
+    "spring-job, registrar-bom</artifactId><version>(.*?)<",
     "embedding, registrar-bom</artifactId><version>(.*?)<",
     "embedding, registrar-bom:([^\"]*)",
     "embedding, feature-flags-(\\S*)[.]jar",
