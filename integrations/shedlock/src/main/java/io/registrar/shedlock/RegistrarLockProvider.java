@@ -21,6 +21,14 @@ import org.slf4j.LoggerFactory;
  * wrong time of day neither frees nor prolongs one. Time in which no instance runs does not count,
  * so after a restart a long {@code lockAtLeastFor} can skip the next run, and nothing is logged.
  *
+ * <p>The monotonic clocks must run at the same rate: one that is fast by a thousandth frees a lock
+ * of an hour 3.6 s early. A failover prolongs a lock by the delay of the new leader's copy, plus up
+ * to 250 ms. A process that started after the grant counts from the remaining length, which a
+ * leader stores at least once a minute.
+ *
+ * <p>After a failed extension, ShedLock cannot release the lock, and reports that it "is not valid"
+ * in place of the first exception. A late release or extension never touches a later run's lock.
+ *
  * <p>Only the leader grants, extends and releases. A leader that stops or hands over grants no
  * more, and waits up to 15 seconds for its runs. If an instance loses the lead, its run goes on, an
  * extension gives nothing, and the lock may stay until {@code lockAtMostFor}. Thread-safe.
