@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rule: a request that is sent to a standby fares as one that is sent to the leader, apart from
- * what {@code docs/forwarding.md} lists. Allow nothing here that is not there.
+ * what {@code docs/forwarding.md} and the comment of the package {@code forward} list. Allow
+ * nothing here that is not there.
  */
 record Comparison(Sample sample, Observation direct, Observation forwarded) {
   private static final Pattern OF_ONE_CONNECTION =
