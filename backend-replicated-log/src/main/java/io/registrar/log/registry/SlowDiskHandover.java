@@ -15,6 +15,10 @@ import org.slf4j.LoggerFactory;
  * Passes the lead on when this member's disk stays behind the others'. Commits do not wait for that
  * disk yet, but would once too much is unsynced. It also does so when another directory is at the
  * path of this member's, which then refuses all commits. Thread-safe.
+ *
+ * <p>A disk stays behind if, for 4 s at the default election timeout, it has needed more than twice
+ * as long as a majority of the others, plus half an election timeout. The successor must be in
+ * order, and the other healthy members must form a majority.
  */
 final class SlowDiskHandover {
   /** Leading may be what makes a disk slow, as by a backup; the lead must not go round for ever. */

@@ -18,6 +18,10 @@ import java.util.Optional;
  * <p>These servers have no timeline, so the table {@code registrar_server} keeps one. It names the
  * {@code server_id} of the primary, and is raised when another is {@linkplain #claim claimed}.
  * Replicas inherit the row; a replaced primary keeps the earlier number.
+ *
+ * <p>Masters follow another server only if it is writable, has no replication source (a replica
+ * that is merely stopped still has one), and the server that the table names does not answer as a
+ * writable primary among the URL's hosts.
  */
 record MySqlProbe(MySqlUrl url, MySqlDriver driver) {
   /**
