@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * Wherever code that is not the library's blocks or throws, the log has its stack, the warnings and
  * the health say so, and some master goes on serving. It tries every behaviour in every place and
  * phase that one life cycle passes through. {@code -Dforeign.only=TEXT} selects the cases whose
- * names have that.
+ * names have that, and {@code -Dforeign.log=true} shows the log.
  */
 @Isolated
 @Tag("slow")
