@@ -286,6 +286,11 @@ public final class RegistrarOptions {
      * each, byte for byte, to a kind that is never decoded ({@link io.registrar.record.SetAside}).
      * Readable records stay in place. {@link RecoveryException#unreadable} lists the records that
      * made a recovery fail. An {@link OutOfMemoryError} sets nothing aside.
+     *
+     * <p>To get the keys in code, call {@link io.registrar.leader.ElectorBuilder#endIfUnreadable},
+     * so that the elector ends when it is elected, with that exception as the cause in its {@code
+     * LeaderEnd}. Pass them here at the next start. In a later version that can read the records,
+     * call {@link RegistryEdit#takeBack}.
      */
     public Builder setAside(Collection<RecordKey> keys) {
       setAside = Set.copyOf(keys);
