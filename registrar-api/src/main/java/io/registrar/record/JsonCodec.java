@@ -44,12 +44,13 @@ import org.slf4j.LoggerFactory;
  *       under your own codec. If {@code equals} overlooks it, it can be dropped without a warning.
  *       Compare every field.
  *   <li>Another order in a set of such parts, or in a collection that is no {@code Set}, such as a
- *       multiset. It can cause the first warning, although nothing is lost. Use a sorted
- *       collection.
+ *       multiset. It can cause the warning "is dropped as unchanged", although nothing is lost. Use
+ *       a sorted collection.
  *   <li>A cache in a {@code final} field, or a cached number or time with an accessor. It causes
- *       the second warning, although nothing is lost. Mark it {@code transient}.
- *   <li>A number to which a serializer adds decimals. It causes the second warning, although
- *       nothing is lost. Set the scale in the constructor.
+ *       the warning "readers do not get its field", although nothing is lost. Mark it {@code
+ *       transient}.
+ *   <li>A number to which a serializer adds decimals. It causes the warning "readers do not get its
+ *       field", although nothing is lost. Set the scale in the constructor.
  * </ul>
  *
  * <p>A put takes nearly twice the processor time if a component is declared as {@code Object}, as
