@@ -4,7 +4,25 @@ import java.net.PasswordAuthentication;
 
 /**
  * [For embedders] Supplies the user and the password at every login, for those that rotate. Give it
- * to {@link JdbcStorageProvider#withLogin}, or declare it as a bean in Spring Boot.
+ * to {@link JdbcStorageProvider#withLogin}, or declare it as a bean in Spring Boot. The starter
+ * then leaves out the pool's plugin that supplies passwords. This login reads the two lines of a
+ * file that an agent keeps current:
+ *
+ * <pre>{@code
+ * JdbcLogin rotating = () -> {
+ *   List<String> lines = Files.readAllLines(Path.of("login.txt"));
+ *   return new PasswordAuthentication(lines.get(0), lines.get(1).toCharArray());
+ * };
+ * }</pre>
+ *
+ * <p>With {@code registrar.options.jdbc-url}, the starter takes nothing from the application's
+ * connection details. A bean of this method passes their login on:
+ *
+ * <pre>{@code
+ * JdbcLogin login(JdbcConnectionDetails boot) {
+ *   return () -> new PasswordAuthentication(boot.getUsername(), boot.getPassword().toCharArray());
+ * }
+ * }</pre>
  *
  * @since 1.1.0
  */

@@ -26,12 +26,17 @@ import org.slf4j.LoggerFactory;
  * to 250 ms. A process that started after the grant counts from the remaining length, which a
  * leader stores at least once a minute.
  *
+ * <p>A {@code lockAtMostFor} of a few milliseconds is never granted, because its commit takes
+ * longer. The id of a lock's record is its name. A name of over 128 characters, with a control
+ * character or half of a surrogate pair, or that begins with {@code sha256:}, gets a hash instead.
+ *
  * <p>After a failed extension, ShedLock cannot release the lock, and reports that it "is not valid"
  * in place of the first exception. A late release or extension never touches a later run's lock.
  *
  * <p>Only the leader grants, extends and releases. A leader that stops or hands over grants no
  * more, and waits up to 15 seconds for its runs. If an instance loses the lead, its run goes on, an
- * extension gives nothing, and the lock may stay until {@code lockAtMostFor}. Thread-safe.
+ * extension gives nothing, and the lock may stay until {@code lockAtMostFor}, or until that process
+ * leads again. Thread-safe.
  *
  * @since 1.1.0
  */

@@ -17,11 +17,14 @@ import org.springframework.util.unit.DataSize;
  * @param name Name of the registry within the storage.
  * @param application The application that this instance belongs to; spring.application.name by
  *     default. Instances that name different ones warn, and may refuse to forward to each other.
- * @param address Where the others reach this instance. By default, the web server's address.
+ * @param address Where the others reach this instance. By default, the web server's port with
+ *     server.address, or else with the address of the machine's name, or with a network interface's
+ *     if that is a loopback address.
  * @param options The storage's options, such as log-members. Without jdbc-url, Boot's is used.
  * @param admin The admin port's options, such as port or credentials. Any of them opens it.
  * @param hostname This instance's machine, as operators see it.
- * @param version The application's version, as operators see it.
+ * @param version The application's version, as operators see it; spring.application.version by
+ *     default.
  * @param fetchTimeout How long a takeover may go without progress; 1m by default.
  * @param storeTimeout How long one commit may take; 20s by default.
  * @param operationLimit How long an operation may block before the lead is given up; no default.
@@ -69,7 +72,8 @@ public record RegistrarProperties(
    * @param hold How long a request waits for a leader before it gets status 503.
    * @param timeout How long the leader may neither read nor answer once it has a request.
    * @param maxKept How much a standby keeps of the bodies that its filters read; by default 32MB,
-   *     or an eighth of a smaller heap.
+   *     or an eighth of a smaller heap. The first 16 KB of each body do not count. Parsing a form
+   *     takes a few times its size in heap.
    * @param maxWaiting How many writes may wait on a standby; by default half of the server's
    *     threads.
    * @param linger How long a stopping instance goes on serving, for the load balancer to notice.

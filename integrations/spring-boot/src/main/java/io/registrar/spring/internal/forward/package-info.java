@@ -28,6 +28,10 @@
  *   <li>A {@code SecurityContextRepository} of the application's own under {@code
  *       requireExplicitSave(false)} saves last on the standby, and overwrites what the leader
  *       saved.
+ *   <li>For a {@code Host} in {@code server.ssl.server-name-bundles}, the standby asks the leader
+ *       for that name's certificate, and also trusts the chain in its own bundle of that name.
+ *   <li>The leader answers the standby's {@code OPTIONS} question before its security filters. The
+ *       answer tells only whether the instance leads.
  * </ul>
  */
 package io.registrar.spring.internal.forward;
