@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * How many bytes a record's node may hold. It is the suffix of the node's name, so a reader can
  * bound the response size in advance. A node keeps its class while its data fits; a record that
- * outgrows it moves to a node of a larger class, and never back.
+ * outgrows it moves atomically to a node of a larger class, and never back.
  */
 enum SizeClass {
   UP_TO_4K("4k", 4 << 10),

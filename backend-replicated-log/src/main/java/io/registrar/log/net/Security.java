@@ -19,7 +19,12 @@ public sealed interface Security {
    * name {@code member-2} among its subject alternative names; a client's certificate has no such
    * name.
    *
-   * <p>Changed files are reloaded for new connections; established connections are unaffected.
+   * <p>A member refuses to start if its certificate does not name it or does not match the key. It
+   * warns of a certificate that a peer rejects, that has expired, or that expires within two weeks.
+   *
+   * <p>A member reloads changed files, and closes the connections of peers that it no longer
+   * trusts. While the files do not match each other, it logs that and keeps using the previous
+   * contents.
    *
    * @param certificate PEM: this member's certificate, and any intermediate certificates
    * @param key PEM: its private key, PKCS #8, not encrypted

@@ -10,7 +10,7 @@ import java.util.Deque;
  *
  * <ol>
  *   <li>It may not run ahead of a record that changes who the replica is, whether it votes or which
- *       log it has.
+ *       log it has. Peers would hear of an incarnation or a start that a power loss takes back.
  *   <li>It may run ahead until its disk has completed no sync for twice the silence timeout. A disk
  *       that hangs therefore stops its leader's heartbeats, and another member takes over.
  *   <li>Beyond a number of bytes it proposes, accepts and fetches nothing more. Heartbeats and
