@@ -11,7 +11,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** Tells when a {@link Moment} has come, and at which machine. Thread-safe. */
+/**
+ * Tells when a {@link Moment} has come, and at which machine. Thread-safe.
+ *
+ * <p>A fault follows its moment by a millisecond or more, and a signal by tens of them on a busy
+ * machine. Any sync is taken for a commit or a vote, also the sync of a witness or a lease.
+ */
 public final class Moments {
   /** Shorter than a sync. */
   private static final long POLL_NANOS = 100_000;
