@@ -224,7 +224,8 @@ public final class Records {
 
   /**
    * The sum of the records' digests, each times a weight derived from its key. With the digest, it
-   * identifies which record a single difference comes from; see {@link #suspect}.
+   * identifies which record a single difference comes from; see {@link #suspect}. A lost record
+   * leaves no key to match, so only the count of records shows it.
    */
   public Digest locator() {
     return locator;

@@ -17,6 +17,11 @@ import java.util.stream.Stream;
  * A master's phase and troubles, from which its health follows. Immutable; {@link #after} reads no
  * clock and touches nothing.
  *
+ * <p>Health, "may serve" and "may campaign" all follow from this one value. The master's threads
+ * decide none of them, and only report events to its {@link StandingCell}. Every report of health
+ * and the log's election ask for its {@link Trouble}s. The gate of a rollout, {@code RolloutGate},
+ * adds its own rules about the cluster as a whole.
+ *
  * @param troubles one of each kind at most, in the order of the kinds
  * @param checkFailed whether the last check of the header failed
  * @param witnessWorked whether this process has ever been able to write its witness
