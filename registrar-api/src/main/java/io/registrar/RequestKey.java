@@ -86,6 +86,10 @@ public final class RequestKey {
    * An empty collection counts, and so does a null in a map. Lists and arrays count in their order,
    * maps and sets in none, and numbers by their exact value, whatever their class.
    *
+   * <p>A Kotlin delegate is refused, unless it is {@code by lazy} or one of the class's own fields;
+   * use a plain field. Guava's multimaps are refused, because all their fields are transient; use
+   * {@code asMap()}.
+   *
    * <p>A collection class of yours must have no further field, whereas such a field of a library's
    * collection is ignored. A class counts as a library's if it comes from a jar, and its package
    * begins with another domain, such as {@code com.example}, than the class that calls this method.

@@ -94,7 +94,10 @@ public final class ElectorBuilder {
     return this;
   }
 
-  /** Sets where clients reach this master; {@link LeaderElector#leader} tells the others. */
+  /**
+   * Sets where clients reach this master; {@link LeaderElector#leader} tells the others. Empty by
+   * default.
+   */
   public ElectorBuilder address(String url) {
     return address(CompletableFuture.completedFuture(Objects.requireNonNull(url, "address")));
   }
@@ -108,13 +111,13 @@ public final class ElectorBuilder {
     return this;
   }
 
-  /** Sets the name of this master's machine, which operators see. */
+  /** Sets the name of this master's machine, which operators see; empty by default. */
   public ElectorBuilder hostname(String machine) {
     hostname = machine;
     return this;
   }
 
-  /** Sets the application's own version, which operators see. */
+  /** Sets the application's own version, which operators see; empty by default. */
   public ElectorBuilder version(String ofApplication) {
     version = ofApplication;
     return this;

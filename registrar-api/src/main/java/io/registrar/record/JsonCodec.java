@@ -24,34 +24,8 @@ import org.slf4j.LoggerFactory;
  * {@code @JsonAlias} is read under its former names, too, and written under the present one. Text
  * with U+0000 is refused, because not every engine can represent it.
  *
- * <p>The checks of a put, which refuse a lossy value or warn of it, misjudge these values:
- *
- * <ul>
- *   <li>A private {@code String}, collection or object behind an accessor without {@code get},
- *       which only its class sets and which is {@code null} at first. It counts as a cache, and is
- *       lost without a warning. Add {@code @JsonProperty}.
- *   <li>A {@code Locale}, an address or a {@code JsonNode} that replaces a default behind such an
- *       accessor. It is lost without a warning. Add {@code @JsonProperty}.
- *   <li>A subclass in a library's collection, such as Guava's, behind {@code @JsonValue}. It loses
- *       its data without a warning. Use the JDK's collections.
- *   <li>A subclass whose data has a class named like a lock or a logger, such as {@code Condition}.
- *       It loses that data with a warning, and is not refused. Add {@code @JsonTypeInfo}.
- *   <li>A record with a {@code final} {@code equals}, in a component with
- *       {@code @JsonIgnoreProperties} or {@code @JsonSerialize}. Its update is dropped, with a
- *       warning. Compare every field.
- *   <li>An update of a {@code JsonNode}, an address or the like, or of a reference in a cycle,
- *       while a set changes or objects with ids are shared otherwise, or beside a library's map
- *       under your own codec. If {@code equals} overlooks it, it can be dropped without a warning.
- *       Compare every field.
- *   <li>Another order in a set of such parts, or in a collection that is no {@code Set}, such as a
- *       multiset. It can cause the warning "is dropped as unchanged", although nothing is lost. Use
- *       a sorted collection.
- *   <li>A cache in a {@code final} field, or a cached number or time with an accessor. It causes
- *       the warning "readers do not get its field", although nothing is lost. Mark it {@code
- *       transient}.
- *   <li>A number to which a serializer adds decimals. It causes the warning "readers do not get its
- *       field", although nothing is lost. Set the scale in the constructor.
- * </ul>
+ * <p>The checks of a put misjudge a few values, and some of those lose data without a warning.
+ * "Rare cases" in {@code docs/records.md} lists them.
  *
  * <p>A put takes nearly twice the processor time if a component is declared as {@code Object}, as
  * another interface than {@code List}, {@code Set} or {@code Map}, or as an array other than {@code
