@@ -3,6 +3,9 @@ package io.registrar.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.registrar.CapturedLog;
 import io.registrar.Registrar;
 import io.registrar.RegistryEdit;
@@ -13,12 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.LoggerFactory;
 
 /** What becomes of an elector while an operation does not return. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class BlockedLeaderTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final String WRITER = "io.registrar.internal.commit.CommitLoop";
   private static final String AT_THE_LIMIT =
       "an operation or an observer has not returned within the operation limit of 1secs;"
           + " the log shows where it is stuck";
@@ -65,6 +71,41 @@ class BlockedLeaderTest {
       assertThat(elector.awaitLead(PATIENCE).applyAndWait(edit -> true).result()).isTrue();
       assertThat(first.terminated().join())
           .isEqualTo(new Termination(Termination.Reason.FAULT, AT_THE_LIMIT, Optional.empty()));
+    }
+  }
+
+  /** The end is delivered only after the step that ends the registrar has run for a second time. */
+  @Test
+  void aFullHeapAtTheLimitDoesNotEndTheElector() throws Exception {
+    var reports = new Semaphore(0);
+    var heapIsFull = new AtomicBoolean(true);
+    var appender =
+        new AppenderBase<ILoggingEvent>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            if (event.getFormattedMessage().contains("limit of 1100ms")) {
+              if (heapIsFull.getAndSet(false)) {
+                throw new OutOfMemoryError("Java heap space");
+              }
+              reports.release();
+            }
+          }
+        };
+    await().atMost(PATIENCE).until(() -> LoggerFactory.getLogger(WRITER) instanceof Logger);
+    var log = (Logger) LoggerFactory.getLogger(WRITER);
+    appender.start();
+    log.addAppender(appender);
+    try (var elector = inMemory().options(it -> it.operationLimit(SHORT.plusMillis(100))).start()) {
+      Registrar first = elector.awaitLead(PATIENCE);
+      var unused =
+          first.apply(this::block).whenComplete((any, e) -> reports.acquireUninterruptibly());
+      await()
+          .atMost(PATIENCE)
+          .until(() -> elector.ended().isDone() || elector.registrar().orElse(first) != first);
+      assertThat(elector.ended()).isNotDone();
+      assertThat(heapIsFull).isFalse();
+    } finally {
+      log.detachAppender(appender);
     }
   }
 

@@ -207,7 +207,8 @@ final class CommitLoop implements Runnable {
       LOG.error("{}; the registrar is terminating", failure.termination().explanation());
       return;
     }
-    LimitOverrun cause = new LimitOverrun(limit.orElseThrow());
+    // A full heap repeats this method, and the registrar may have ended with the first cause.
+    LimitOverrun cause = overrun().orElseGet(() -> new LimitOverrun(limit.orElseThrow()));
     overrun = cause;
     Termination why = cause.termination;
     try {
