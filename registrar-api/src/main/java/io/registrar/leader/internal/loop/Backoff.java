@@ -28,7 +28,7 @@ final class Backoff {
    * disk and to the log.
    */
   long nextMillis(EndReason why, Optional<OpenStorage> open) {
-    boolean alone = open.filter(it -> it.election().isEmpty()).isPresent();
+    boolean alone = open.filter(OpenStorage::isExclusive).isPresent();
     boolean ofDisk = alone && Causes.find(why.cause().orElse(null), IOException.class).isPresent();
     diskFailures = ofDisk ? diskFailures + 1 : 0;
     Duration next = diskFailures > QUICK_RETRIES_OF_A_DISK ? FOR_A_FAILING_DISK : pause.next();

@@ -116,6 +116,11 @@ public record OpenStorage(Storage storage, RegistrarOptions options, Optional<El
     return election.isPresent() && members().isEmpty();
   }
 
+  /** Whether only this process can have it open. A server without an election is not such. */
+  public boolean isExclusive() {
+    return election.isEmpty() && !storage.capabilities().contains(Capability.SHARED);
+  }
+
   /** Whether no other master could lead it, or keeps its records. May block briefly. */
   public boolean hasOneMaster() {
     return election.isEmpty() || members().filter(all -> all.members().size() == 1).isPresent();

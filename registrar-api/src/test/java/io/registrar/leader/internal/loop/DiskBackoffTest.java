@@ -7,10 +7,16 @@ import io.registrar.leader.internal.storage.OpenStorage;
 import io.registrar.leader.internal.term.EndReason;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
+import io.registrar.spi.Capability;
 import io.registrar.spi.ClosedException;
+import io.registrar.spi.Storage;
+import io.registrar.spi.UnavailableException;
+import io.registrar.testing.ForwardingStorage;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +43,20 @@ class DiskBackoffTest {
   void openingsAndOtherFailuresAreRetriedQuickly() {
     assertThat(pauses(FULL, Optional.empty())).allMatch(millis -> millis <= 2_000);
     assertThat(pauses(EndReason.RESIGNED, alone)).allMatch(millis -> millis <= 2_000);
+  }
+
+  @Test
+  void aServerWithoutAnElectionIsRetriedQuickly() {
+    Storage server =
+        new ForwardingStorage(new InMemoryStorage()) {
+          @Override
+          public Set<Capability> capabilities() {
+            return Set.of(Capability.SHARED);
+          }
+        };
+    var open = new OpenStorage(server, alone.orElseThrow().options(), Optional.empty());
+    var down = EndReason.notOpened(new UnavailableException("it is down", new ConnectException()));
+    assertThat(pauses(down, Optional.of(open))).allMatch(millis -> millis <= 2_000);
   }
 
   private static List<Long> pauses(EndReason why, Optional<OpenStorage> open) {
