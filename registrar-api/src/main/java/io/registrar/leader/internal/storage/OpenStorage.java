@@ -134,7 +134,7 @@ public record OpenStorage(Storage storage, RegistrarOptions options, Optional<El
    * Whether it can fail between two calls with no lease to lose, as the only replica of a log can.
    */
   public boolean canFailUnnoticed() {
-    return election.isEmpty() && members().isPresent();
+    return members().isPresent() && isExclusive();
   }
 
   /**
@@ -145,7 +145,7 @@ public record OpenStorage(Storage storage, RegistrarOptions options, Optional<El
     try {
       StoredRegistry.head(storage, options.storeTimeout());
       return false;
-    } catch (StorageException e) {
+    } catch (StorageException | RuntimeException | OutOfMemoryError e) {
       LOG.debug("the storage of an idle leader cannot be read", e);
       return e instanceof ClosedException;
     }
