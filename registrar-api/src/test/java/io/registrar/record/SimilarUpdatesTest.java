@@ -11,7 +11,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.CapturedLog;
 import io.registrar.record.OddClassesTest.Entity;
+import java.util.AbstractCollection;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,7 +46,35 @@ class SimilarUpdatesTest {
 
     @JsonDeserialize(as = LinkedHashSet.class)
     public Set<String> tags = new LinkedHashSet<>(List.of("x", "y"));
+
+    @JsonDeserialize(as = LinkedHashSet.class)
+    public Set<Locale> languages;
+
+    public Multiset votes;
+    public Route route;
   }
+
+  static class Route extends AbstractCollection<String> {
+    private final List<String> all = new ArrayList<>();
+
+    @Override
+    public boolean add(String one) {
+      return all.add(one);
+    }
+
+    @Override
+    public Iterator<String> iterator() {
+      return all.iterator();
+    }
+
+    @Override
+    public int size() {
+      return all.size();
+    }
+  }
+
+  /** As Guava's, it is neither a list nor a set. */
+  static final class Multiset extends Route {}
 
   static final class Step extends Entity {
     public Service service;
@@ -90,6 +121,11 @@ class SimilarUpdatesTest {
       (to, two) -> to.settings = node().put("n", Integer.parseInt(String.join("", two)));
   private static final Swap TAGS = (to, two) -> to.tags = new LinkedHashSet<>(two);
   private static final Swap ARRAY = (to, two) -> two.forEach(node(to).putArray("all")::add);
+  private static final Swap LOCALES =
+      (to, two) -> {
+        to.languages = new LinkedHashSet<>();
+        two.forEach(one -> to.languages.add(Locale.forLanguageTag("en-00" + one)));
+      };
 
   static Stream<Named<Swap>> updates() {
     return Stream.of(
@@ -101,6 +137,8 @@ class SimilarUpdatesTest {
             (to, two) -> to.locale = Locale.forLanguageTag("en-0" + String.join("", two))),
         Named.of("a Deque", (to, two) -> to.turns = new ArrayDeque<>(two)),
         Named.of("a Queue", (to, two) -> to.waiting = new LinkedBlockingQueue<>(two)),
+        Named.of("a collection of its own", (to, two) -> to.route = filled(new Route(), two)),
+        Named.of("a JsonNode beside a set of locales", (to, two) -> both(NUMBER, LOCALES, to, two)),
         Named.of("a JsonNode beside another order", (to, two) -> both(NUMBER, TAGS, to, two)),
         Named.of("steps that refer to their owner", (to, two) -> steps(to, two.get(0))),
         Named.of(
@@ -123,6 +161,17 @@ class SimilarUpdatesTest {
     assertThat(underFinalEquals(TAGS)).isEqualTo("unchanged");
     assertThat(inEntity(heap)).isEqualTo("unchanged");
     assertThat(inEntity((to, two) -> two.forEach(node(to)::putNull))).isEqualTo("unchanged");
+  }
+
+  @Test
+  void aSetOfUnreadPartsMayHaveAnyOrder() {
+    assertThat(inEntity(LOCALES)).isEqualTo("unchanged");
+  }
+
+  @Test
+  void aMultisetMayHaveAnyOrder() {
+    assertThat(inEntity((to, two) -> to.votes = filled(new Multiset(), two)))
+        .isEqualTo("unchanged");
   }
 
   @Test
@@ -156,6 +205,11 @@ class SimilarUpdatesTest {
 
     assertThat(update(Tabled.class, new Tabled(), new Tabled())).isEqualTo("unchanged");
     assertThat(update(Tabled.class, new Tabled(), counted)).isEqualTo("dropped");
+  }
+
+  private static <C extends Route> C filled(C empty, List<String> two) {
+    empty.addAll(two);
+    return empty;
   }
 
   private static ObjectNode node() {
