@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * [For embedders] {@code --registry=leveldb}: LevelDB on this machine's disk. For one master, or
@@ -30,7 +31,9 @@ public final class LevelDbStorageProvider implements StorageProvider {
           .orElse("auto");
 
   private final List<Integer> formats;
-  private final Platform platform;
+
+  /** Asked late: a program on another storage loads this too, and may lack the permission. */
+  private final Supplier<Platform> platform;
 
   /** Used when the provider is loaded by name. */
   public LevelDbStorageProvider() {
@@ -39,11 +42,11 @@ public final class LevelDbStorageProvider implements StorageProvider {
 
   /** Simulates a release that knows more formats; see {@link RootDirectory#levels}. */
   LevelDbStorageProvider(List<Integer> formats) {
-    this(formats, Platform.ofThisProcess());
+    this(formats, Platform::ofThisProcess);
   }
 
   /** Simulates another platform too. */
-  LevelDbStorageProvider(List<Integer> formats, Platform platform) {
+  LevelDbStorageProvider(List<Integer> formats, Supplier<Platform> platform) {
     this.formats = formats;
     this.platform = platform;
   }
@@ -88,7 +91,8 @@ public final class LevelDbStorageProvider implements StorageProvider {
             formats,
             settings.spelling().of(PATH.name()));
     Path directory = root.path().resolve(StoreDirectory.directoryName(settings.registry()));
-    EngineChoice engine = platform.engineFor(directory, settings.get(ENGINE), settings.spelling());
+    EngineChoice engine =
+        platform.get().engineFor(directory, settings.get(ENGINE), settings.spelling());
     return LevelDbStorage.open(
         root,
         StoreDirectory.prepare(root, settings.registry()),

@@ -155,7 +155,8 @@ class WindowsTest {
   }
 
   private static Storage open(Platform platform, Path work, String engine) throws StorageException {
-    LevelDbStorageProvider provider = new LevelDbStorageProvider(RootDirectory.KNOWN, platform);
+    LevelDbStorageProvider provider =
+        new LevelDbStorageProvider(RootDirectory.KNOWN, () -> platform);
     return provider.open(
         StorageSettings.read(
             provider, RegistryName.DEFAULT, work, Map.of("leveldb_engine", engine)),
