@@ -189,7 +189,7 @@ public final class SegmentedStore implements RecordStore {
       throw new IOException("the log in " + home.path() + " is closed");
     }
     requireOwnLock();
-    segments.close();
+    segments.abandon();
     home.setAside();
     damage = Damage.lost(ensemble);
     survived = List.of();

@@ -210,6 +210,12 @@ final class Segments implements AutoCloseable {
     }
   }
 
+  /** Closes it before its directory is moved, so that no moved segment counts as deleted. */
+  void abandon() throws IOException {
+    close();
+    range.keepFrom(Long.MAX_VALUE); // safe only after the close, which ends the deletions
+  }
+
   @Override
   public void close() throws IOException {
     headers.close();
