@@ -153,7 +153,8 @@ public final class Registrar implements AutoCloseable {
    * io.registrar.spi.StorageSession#ignoresInterrupts}), the calling thread itself performs the
    * operation and writes the commit, which saves two context switches. It then takes as long as the
    * disk does, and ignores interrupts. It never does so with an {@linkplain
-   * RegistrarOptions.Builder#operationLimit operation limit}.
+   * RegistrarOptions.Builder#operationLimit operation limit}. Up to Java 23, a virtual thread
+   * performs the operation, but leaves the commit to the writer thread.
    *
    * @throws RegistrarException for the same failures as {@link #apply}
    * @throws InterruptedException if interrupted before or while it waits; the operation may still

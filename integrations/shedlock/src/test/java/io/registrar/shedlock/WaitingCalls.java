@@ -42,6 +42,7 @@ public final class WaitingCalls {
       var calls =
           new WaitingCalls(new Callers(Callers.Kind.valueOf(arguments[0])), Path.of(arguments[1]));
       calls.waitForACodec();
+      calls.writeBesideAMonitor();
       calls.waitForTheLead();
       calls.waitForALostMajority();
       System.out.println(PASSED);
@@ -98,6 +99,23 @@ public final class WaitingCalls {
       write.end().get();
     }
     assertThat(onItsCaller).as("an operation ran on its caller's thread").isTrue();
+  }
+
+  /** The program's own monitor keeps the only carrier, so the other write must not need it. */
+  private void writeBesideAMonitor() throws Exception {
+    Object monitor = new Object();
+    for (int round = 0; round < 20; round++) {
+      Callable<?> write = put("inside " + round);
+      Callable<?> insideMonitor =
+          () -> {
+            synchronized (monitor) {
+              return write.call();
+            }
+          };
+      Call free = callers.start("a write", put("beside " + round));
+      callers.start("a write inside a monitor", insideMonitor).end().get();
+      free.end().get();
+    }
   }
 
   private void waitForTheLead() {

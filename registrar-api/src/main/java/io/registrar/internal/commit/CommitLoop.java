@@ -89,7 +89,8 @@ final class CommitLoop implements Runnable {
 
   /**
    * Performs an operation on the calling thread: its future is complete on return, or will be soon
-   * if the commit terminates the registrar. Blocks for the storage call.
+   * if the commit terminates the registrar, or is {@linkplain #mayLoseItsCarrier left to the
+   * writer}. Blocks for the storage call.
    *
    * @return false, with nothing done, if other submissions are pending, if an interrupt of the
    *     calling thread could disturb the storage, or if there is an operation limit. A caller must
@@ -104,10 +105,15 @@ final class CommitLoop implements Runnable {
       return false;
     }
     try {
-      if (isStopped() || !pending.isEmpty()) {
+      if (isStopped() || !pending.isEmpty() || committer.hasDecided()) {
+        return false;
+      } else if (!mayLoseItsCarrier()) {
+        committer.roundFor(operation, clock);
+      } else if (pending.queue().summonWriter()) { // which then waits for the lock
+        committer.decideFor(operation, clock);
+      } else {
         return false;
       }
-      committer.roundFor(operation, clock);
     } catch (Throwable e) {
       fault = e;
     } finally {
@@ -117,6 +123,15 @@ final class CommitLoop implements Runnable {
       lock.unlock();
     }
     return true;
+  }
+
+  /**
+   * Up to Java 23, callers that wait for this commit inside monitors of their own can keep every
+   * carrier. A virtual thread that had waited for the storage could then not finish the commit.
+   */
+  private static boolean mayLoseItsCarrier() {
+    return Runtime.version().feature() < 24
+        && Thread.currentThread().getClass().getName().equals("java.lang.VirtualThread");
   }
 
   /** Runs on the timer, so that callers do not wait for ever for a writer that is stuck. */
@@ -155,6 +170,10 @@ final class CommitLoop implements Runnable {
     lock.lock();
     try {
       while (!isStopped()) { // before dequeuing: each dequeued submission must be answered
+        if (committer.hasDecided()) {
+          committer.storeDecided(clock);
+          continue;
+        }
         committer.dequeue();
         if (pending.isEmpty()) {
           return true;

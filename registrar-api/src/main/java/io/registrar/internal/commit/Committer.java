@@ -13,6 +13,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +41,9 @@ final class Committer {
   // The operations of this round, and whether they were sent to the storage.
   private List<Submission.OfOperation<?>> taken = List.of();
   private boolean sent;
+
+  /** Null except between {@link #decideFor} and {@link #storeDecided}. */
+  private @Nullable PendingBatch decided;
 
   /**
    * True from a commit that failed, other than for a limit, until one succeeds. Meanwhile a
@@ -101,7 +105,7 @@ final class Committer {
     if (pending.operations() == 0) {
       confirm();
     } else {
-      commit(clock, true);
+      store(decide(clock, true), clock);
     }
   }
 
@@ -110,16 +114,37 @@ final class Committer {
     pending.add(List.of(operation));
     notifier.notifyInline(); // the future is unpublished, so it has no callbacks
     try {
-      commit(clock, false);
+      store(decide(clock, false), clock);
     } finally {
       notifier.notifyAsync();
     }
   }
 
-  private void commit(Clock clock, boolean open) {
+  /** The first half of {@link #roundFor}. No other round may come before the second. */
+  void decideFor(Submission.OfOperation<?> operation, Clock clock) {
+    pending.add(List.of(operation));
+    decided = decide(clock, false);
+  }
+
+  boolean hasDecided() {
+    return decided != null;
+  }
+
+  /** The second half of a round that {@link #decideFor} has begun. */
+  void storeDecided(Clock clock) {
+    PendingBatch batch = Objects.requireNonNull(decided);
+    decided = null;
+    store(batch, clock);
+  }
+
+  private PendingBatch decide(Clock clock, boolean open) {
     PendingBatch batch = filler.begin();
     taken = batch.taken();
     filler.fill(batch, clock, open);
+    return batch;
+  }
+
+  private void store(PendingBatch batch, Clock clock) {
     if (batch.keys() == 0) {
       notifier.answered(batch, state.version(), Optional.empty());
       endRound();

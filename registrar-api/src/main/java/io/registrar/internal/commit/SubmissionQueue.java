@@ -20,6 +20,7 @@ final class SubmissionQueue {
 
   private volatile @Nullable Thread parked;
   private volatile boolean closed;
+  private volatile boolean summoned;
 
   SubmissionQueue(int capacity) {
     this.capacity = capacity;
@@ -54,16 +55,25 @@ final class SubmissionQueue {
     wake();
   }
 
-  /** Waits for a submission. Returns false if the queue is closed and empty. */
+  /** Makes {@link #await} return true once more. False if it may have ended for good. */
+  boolean summonWriter() {
+    summoned = true;
+    wake();
+    return !closed;
+  }
+
+  /** Waits for a submission or a summons. Returns false if the queue is closed and has neither. */
   boolean await() {
     parked = Thread.currentThread();
     try {
-      while (waiting.isEmpty()) {
-        if (closed) {
-          return !waiting.isEmpty();
+      while (waiting.isEmpty() && !summoned) {
+        if (!closed) {
+          LockSupport.park(this);
+        } else if (waiting.isEmpty() && !summoned) { // either may have come just before the close
+          return false;
         }
-        LockSupport.park(this);
       }
+      summoned = false;
       return true;
     } finally {
       parked = null;

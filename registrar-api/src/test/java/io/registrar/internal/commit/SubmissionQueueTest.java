@@ -73,4 +73,15 @@ class SubmissionQueueTest {
   private boolean offer() {
     return queue.offer(new Submission.OfConfirmation(new WaitPolicy(new ForeignCalls())));
   }
+
+  @Test
+  void aSummonsBeforeTheCloseIsFollowedOnce() {
+    SubmissionQueue idle = new SubmissionQueue(1);
+    assertThat(idle.summonWriter()).isTrue();
+    idle.close();
+
+    assertThat(idle.await()).isTrue();
+    assertThat(idle.await()).isFalse();
+    assertThat(idle.summonWriter()).as("the writer has left").isFalse();
+  }
 }
