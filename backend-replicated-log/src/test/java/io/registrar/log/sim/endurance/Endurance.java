@@ -10,13 +10,21 @@ import java.util.Optional;
  * One run under poor conditions that last. It judges, while they last:
  *
  * <ul>
- *   <li>R2: a leader that reaches a majority keeps its lease.
+ *   <li>R2: a leader that reaches a majority keeps its lease. A member that is syncing a fetched
+ *       snapshot answers no heartbeat, so it does not count towards that majority.
  *   <li>R3: a leader is elected, and its commits and reads go on as the disks and links allow.
  *   <li>R4: what waits for a disk stays within its bound; see {@link Machine}.
  *   <li>R5: the leader's log stays within its bound; see {@link KeptLog}.
  * </ul>
  */
 final class Endurance {
+  /** How a run ends that breaks no rule. */
+  enum Outcome {
+    LEASE_KEPT,
+    /** The majority needed a member that was syncing a fetched snapshot. The run ends there. */
+    LEASE_LOST_TO_A_SNAPSHOT
+  }
+
   private static final long STEP_MILLIS = 100;
   private static final long PERIOD_MILLIS = 25_000;
 
@@ -36,7 +44,7 @@ final class Endurance {
   /**
    * @throws Violation of a rule above, or of an invariant of safety
    */
-  void run() {
+  Outcome run() {
     cluster.machines().forEach(Machine::start);
     cluster.runFor(Cluster.BOOTSTRAP_MILLIS - 1);
     if (conditions.fromTheStart()) {
@@ -46,7 +54,9 @@ final class Endurance {
     cluster.changeTo(conditions);
     List<Machine> others = without(leader);
     if (conditions.has(Hardship.FORMER_LEADER)) {
-      watch(leader, random.between(0, 5_000), 0);
+      if (!keepsLease(leader, List.of(), random.between(0, 5_000), 0)) {
+        return Outcome.LEASE_LOST_TO_A_SNAPSHOT;
+      }
       Machine former = leader;
       new Minority(cluster, random, List.of(former)).isolate();
       leader = awaitLeader(without(former));
@@ -55,15 +65,20 @@ final class Endurance {
       others.add(0, former);
     }
     int few = conditions.members() / 2;
-    Minority minority = new Minority(cluster, random, others.subList(0, few));
+    List<Machine> first = others.subList(0, few);
+    Minority minority = new Minority(cluster, random, first);
     minority.begin();
-    watch(leader, PERIOD_MILLIS, 0);
-    if (conditions.has(Hardship.TURNS)) {
+    boolean kept = keepsLease(leader, first, PERIOD_MILLIS, 0);
+    if (kept && conditions.has(Hardship.TURNS)) {
       minority.heal();
-      watch(leader, RECOVERY_MILLIS, 0);
-      new Minority(cluster, random, others.subList(few, 2 * few)).begin();
-      watch(leader, PERIOD_MILLIS, catchUpMillis());
+      kept = keepsLease(leader, first, RECOVERY_MILLIS, 0);
+      if (kept) {
+        List<Machine> second = others.subList(few, 2 * few);
+        new Minority(cluster, random, second).begin();
+        kept = keepsLease(leader, second, PERIOD_MILLIS, catchUpMillis());
+      }
     }
+    return kept ? Outcome.LEASE_KEPT : Outcome.LEASE_LOST_TO_A_SNAPSHOT;
   }
 
   private List<Machine> without(Machine one) {
@@ -95,7 +110,8 @@ final class Endurance {
         + syncs * conditions.syncMillis();
   }
 
-  private void watch(Machine leader, long millis, long extraMillis) {
+  /** Judges the leader for so long. Returns false if it loses its lease in the way R2 allows. */
+  private boolean keepsLease(Machine leader, List<Machine> victims, long millis, long extraMillis) {
     Master master = leader.master();
     int lost = master.leasesLost();
     long began = cluster.now();
@@ -105,7 +121,10 @@ final class Endurance {
       leader.requireBoundedLog();
       String who = "at " + cluster.now() + " ms, the leader m" + (leader.index + 1);
       if (master.leasesLost() > lost) {
-        throw new Violation("R2", who + " has lost its lease");
+        if (hadMajority(leader, victims)) {
+          throw new Violation("R2", who + " has lost its lease");
+        }
+        return false;
       }
       if (cluster.now() - master.committedAt() > patience) {
         throw new Violation("R3", who + " has committed nothing for " + patience + " ms");
@@ -114,5 +133,15 @@ final class Endurance {
         throw new Violation("R3", who + " has read nothing for " + 2 * patience + " ms");
       }
     }
+    return true;
+  }
+
+  /** Whether a majority was free to renew the leader's last lease. */
+  private boolean hadMajority(Machine leader, List<Machine> victims) {
+    long free =
+        cluster.machines().stream()
+            .filter(it -> !victims.contains(it) && !it.wasInstallingDuringLease(leader.leasedAt()))
+            .count();
+    return free > conditions.members() / 2;
   }
 }

@@ -18,9 +18,10 @@ import org.junit.jupiter.api.Test;
  * The protocol core on poor links and disks. {@code -Dtest.seed} and {@code -Dtest.cases} choose
  * the seeds, and {@code -Dendurance.hardships} restricts what they may draw.
  *
- * <p>R2: the leader keeps its lease. R3: a leader is elected, and its commits and reads take at
- * most a few of the rounds that the disks and links demand. R4: what waits for a disk stays within
- * its bound. R5: the leader truncates its log, however slowly a member catches up.
+ * <p>R2: the leader keeps its lease, unless its majority needs a member that is syncing a fetched
+ * snapshot. R3: a leader is elected, and its commits and reads take at most a few of the rounds
+ * that the disks and links demand. R4: what waits for a disk stays within its bound. R5: the leader
+ * truncates its log, however slowly a member catches up.
  *
  * <p>{@code -Dendurance.trace=true} prints every message.
  */
@@ -40,6 +41,16 @@ class EnduranceTest {
             .toList();
 
     assertThat(failures).isEmpty();
+  }
+
+  /** One follower installs a snapshot on a slow disk while the other's link is narrow. */
+  @Test
+  void theLeaseEndsIfTheMajorityNeedsAMemberThatIsSyncingAFetchedSnapshot() {
+    long seed = 1_006_337_838;
+    Conditions conditions = Conditions.draw(seed, EnumSet.allOf(Hardship.class));
+
+    assertThat(new Endurance(seed, conditions).run())
+        .isEqualTo(Endurance.Outcome.LEASE_LOST_TO_A_SNAPSHOT);
   }
 
   private static Optional<String> failureOf(long seed) {

@@ -12,13 +12,16 @@ import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.Timing;
 import io.registrar.log.sim.RandomStream;
 import io.registrar.log.sim.oracle.Image;
 import io.registrar.log.sim.oracle.Oracle;
 import io.registrar.log.sim.oracle.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** One member with its disk, its uplink and its master. The oracle watches all that it does. */
 final class Machine {
@@ -44,6 +47,10 @@ final class Machine {
   private final ReplicaConfig config;
   private final List<DurableRecord> durable = new ArrayList<>();
   private final List<DurableRecord> unsynced = new ArrayList<>();
+
+  /** The times of the ticks at which the record that installs a snapshot was not synced. */
+  private final NavigableSet<Long> installingAt = new TreeSet<>();
+
   private Replica replica;
   private Image store;
   private Master master;
@@ -57,6 +64,7 @@ final class Machine {
   private KeptLog kept;
   private boolean narrow;
   private long receivesUntil;
+  private long leasedAt;
 
   Machine(Cluster cluster, int index, ReplicaConfig config, RandomStream random) {
     this.cluster = cluster;
@@ -122,6 +130,21 @@ final class Machine {
     kept.requireBound(begin, cluster.now() - 4 * cluster.conditions().syncMillis() - 1_000);
   }
 
+  /** The time of its last tick with a lease. Its master may be told of the end only later. */
+  long leasedAt() {
+    return leasedAt;
+  }
+
+  /**
+   * Whether an unsynced snapshot held its answers back, for a heartbeat interval or more, during
+   * the lease that ended at this time.
+   */
+  boolean wasInstallingDuringLease(long end) {
+    Timing timing = config.timing();
+    long begin = end - timing.lease() * TICK_MILLIS;
+    return installingAt.subSet(begin, end).size() >= timing.heartbeat();
+  }
+
   Master master() {
     return master;
   }
@@ -144,6 +167,12 @@ final class Machine {
 
   private void tick() {
     step(new Input.Tick());
+    if (replica.lease().isPresent()) {
+      leasedAt = cluster.now();
+    }
+    if (unsynced.stream().anyMatch(DurableRecord.Installed.class::isInstance)) {
+      installingAt.add(cluster.now());
+    }
     after(TICK_MILLIS, this::tick);
   }
 
