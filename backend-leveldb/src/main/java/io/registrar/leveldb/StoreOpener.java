@@ -3,6 +3,7 @@ package io.registrar.leveldb;
 import io.registrar.disk.DurableNames;
 import io.registrar.disk.internal.LockWatch;
 import io.registrar.disk.internal.OpenedDirectory;
+import io.registrar.disk.internal.Presence;
 import io.registrar.internal.Causes;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.InUseException;
@@ -96,7 +97,7 @@ record StoreOpener(OpenStore store, HeadEntry head) {
   }
 
   private static DB openEngine(Path directory, Engines.Engine engine, String pathOption)
-      throws StorageException {
+      throws IOException, StorageException {
     try {
       return engine.open(directory);
     } catch (IOException | RuntimeException e) {
@@ -119,6 +120,9 @@ record StoreOpener(OpenStore store, HeadEntry head) {
                 + message
                 + "); check the disk",
             e);
+      }
+      if (message.contains("does not exist and could not be created")) {
+        Presence.exists(directory); // throws the error that the Java engine has dropped
       }
       if (message.startsWith("Corruption")) {
         throw new DamagedException(
