@@ -64,7 +64,25 @@ final class Bench {
     return varies ? new Site(site.setUp(), site.phase(), site.call(), site.file(), "*") : site;
   }
 
+  /** Cases for which the machine was too busy run once more at the end, and that verdict stands. */
   List<Verdict> judge(Lives.Job job, List<Case> cases) throws IOException {
+    List<Verdict> verdicts = new ArrayList<>();
+    List<Case> again = new ArrayList<>();
+    for (Verdict first : judgeOnce(job, cases)) {
+      if (first.outcome() == Verdict.Outcome.TOO_BUSY) {
+        System.out.println("This case runs once more. " + first);
+        again.add(first.tried());
+      } else {
+        verdicts.add(first);
+      }
+    }
+    if (!again.isEmpty()) {
+      verdicts.addAll(judgeOnce(job, again));
+    }
+    return verdicts;
+  }
+
+  private List<Verdict> judgeOnce(Lives.Job job, List<Case> cases) throws IOException {
     List<String> results = run(job, cases.stream().map(Case::toString).toList());
     assertThat(results).as("a verdict for each case").hasSameSizeAs(cases);
     return results.stream().map(Verdict::parse).toList();

@@ -41,10 +41,12 @@ final class Lives {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Job job = Job.valueOf(arguments[0]);
     Path root = Path.of(System.getenv(ROOT));
+    // A life that hung in an earlier process has left its directory.
+    String prefix = job + "-" + ProcessHandle.current().pid() + "-";
     ExecutorService places = Executors.newFixedThreadPool(AT_ONCE);
     List<Future<?>> lives = new ArrayList<>();
     for (String line : Files.readAllLines(Path.of(arguments[1]))) {
-      Disk disk = new Disk(root.resolve(job + "-" + lives.size()));
+      Disk disk = new Disk(root.resolve(prefix + lives.size()));
       lives.add(places.submit(() -> inItsOwnGroup(job, line, disk)));
       if (lives.size() < AT_ONCE) {
         Waits.pause(200); // starts take the most processor time, so they do not all come at once

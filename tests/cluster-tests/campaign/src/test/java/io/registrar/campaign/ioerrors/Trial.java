@@ -8,6 +8,8 @@ import io.registrar.leader.LeaderEnd;
 import io.registrar.record.Registry;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,10 +34,19 @@ final class Trial {
   private static final Pattern ERROR_HIDDEN =
       Pattern.compile("CURRENT could not be examined|size could not be read|has failed to list");
 
+  /** An election that a stalled process has lost; the fault may have had no part in it. */
+  private static final Pattern LOST_ELECTION =
+      Pattern.compile("^(its lease was lost: it was cut off|another master took over first)");
+
+  private static final int MOST_LOAD_PER_PROCESSOR = 5;
+
   private final Case fault;
   private final Disk disk;
   private final Masters masters;
   private final List<String> violations = new ArrayList<>();
+
+  /** Those of the violations that an overloaded machine may have caused. */
+  private final List<String> doubtful = new ArrayList<>();
 
   Trial(Case fault, Disk disk) {
     this.fault = fault;
@@ -56,6 +67,9 @@ final class Trial {
     }
     Remains.threads().ifPresent(violations::add);
     Remains.openFiles(disk.home()).ifPresent(violations::add);
+    if (!violations.isEmpty() && violations.equals(doubtful)) {
+      outcome = Outcome.TOO_BUSY;
+    }
     return new Verdict(
         fault, outcome, String.join("; ", violations).replace(disk.home() + "/", ""));
   }
@@ -102,7 +116,7 @@ final class Trial {
       return Outcome.ENDED;
     }
     if (!settles) {
-      violations.add("it neither works nor ends: " + standing());
+      addUnderDoubt("it neither works nor ends: " + standing());
       return Outcome.STUCK;
     }
     return Outcome.WORKS;
@@ -149,8 +163,12 @@ final class Trial {
     boolean deposed =
         fault.site().setUp().masters() > 1 && message.startsWith("another leader has taken over");
     if (!flaws.isEmpty() && !deposed) {
-      violations.add(
-          "its end " + String.join(" and ", flaws) + ": " + end.reason() + ", " + message);
+      String flaw = "its end " + String.join(" and ", flaws) + ": " + end.reason() + ", " + message;
+      if (LOST_ELECTION.matcher(message).find()) {
+        addUnderDoubt(flaw);
+      } else {
+        violations.add(flaw);
+      }
     }
     // A new log needs all its members, so two may rightly wait for the third.
     if (fault.site().setUp().masters() > 1
@@ -173,6 +191,15 @@ final class Trial {
       violations.addAll(masters.ledger().contradictions(records));
     } catch (UnavailableException e) {
       violations.add("the next start cannot read: " + e);
+    }
+  }
+
+  private void addUnderDoubt(String violation) {
+    violations.add(violation);
+    OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
+    if (machine.getSystemLoadAverage()
+        > MOST_LOAD_PER_PROCESSOR * machine.getAvailableProcessors()) {
+      doubtful.add(violation);
     }
   }
 

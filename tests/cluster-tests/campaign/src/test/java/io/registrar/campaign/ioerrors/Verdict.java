@@ -14,7 +14,9 @@ record Verdict(Case tried, Outcome outcome, String violations) {
     ENDED,
     /** The fault struck while it closed. */
     CLOSED,
-    STUCK
+    STUCK,
+    /** It was only late, or lost its lease, and the machine was overloaded. */
+    TOO_BUSY
   }
 
   static Verdict parse(String line) {
