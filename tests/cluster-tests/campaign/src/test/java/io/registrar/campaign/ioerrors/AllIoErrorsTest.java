@@ -30,9 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Within 30 s after the disk works again, the master writes, or has ended. To stay out of order
  * is a failure. The message of an end names the file and the cause, and advises no repair of sound
- * files. Where an engine of LevelDB drops the cause, the message names the call. The next start has
- * every acknowledged write, and no refused one. No thread spins, and no thread or open file
- * outlives the elector.
+ * files. Where an engine of LevelDB drops the cause, the message names the call. If a commit times
+ * out behind a table that the native engine cannot write, its {@code LOG} names both. The next
+ * start has every acknowledged write, and no refused one. No thread spins, and no thread or open
+ * file outlives the elector.
  *
  * <p>{@code -Dio.atOnce} sets how many cases run side by side (24). The library cannot fail a store
  * into mapped memory, {@code fstat}, or the {@code fread} of native LevelDB. It fails a {@code

@@ -10,6 +10,7 @@ import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +103,7 @@ final class Trial {
     }
   }
 
-  private Outcome judgeTheMaster() {
+  private Outcome judgeTheMaster() throws IOException {
     LeaderElector master = masters.first();
     // A failure may show only after a write or two, so it must work for a second in a row.
     boolean settles =
@@ -141,8 +142,21 @@ final class Trial {
         .noneMatch(gauge -> gauge.getKey().endsWith("log_recovered") && gauge.getValue() == 0);
   }
 
-  private void judgeTheEnd(LeaderEnd end) {
-    String message = end.explanation();
+  /** Native LevelDB retries a failed table while a commit waits, and tells only its own log. */
+  private String withTheEnginesLog(String message) throws IOException {
+    if (fault.site().setUp() != SetUp.NATIVE
+        || !message.startsWith("the storage has not answered a commit")) {
+      return message;
+    }
+    return Files.readAllLines(disk.directory().resolve("registry.leveldb/registry.db/LOG")).stream()
+        .filter(line -> line.contains("background compaction error"))
+        .findFirst()
+        .map(line -> message + "; LOG: " + line)
+        .orElse(message);
+  }
+
+  private void judgeTheEnd(LeaderEnd end) throws IOException {
+    String message = withTheEnginesLog(end.explanation());
     List<String> flaws = new ArrayList<>();
     if (!message.contains(disk.directory().toString())) {
       flaws.add("names no file");
