@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.iq80.leveldb.DB;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,8 +69,12 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     diskSpace.requireToOpen(check.logBytes(), check.tableBytes());
     check.torn().forEach(file -> LOG.info("{} ends in a torn write: truncating it", file));
     check.repair();
+    if (check.hasOlderLog() && call(engine::replayOlderLogs, directory, pathOption)) {
+      check = StoreCheck.run(directory);
+      check.repair();
+    }
     GuardedDatabase database =
-        new GuardedDatabase(directory, openEngine(directory, engine, pathOption));
+        new GuardedDatabase(directory, call(engine::open, directory, pathOption));
     @Nullable AcknowledgedMark mark = null;
     boolean opened = false;
     try {
@@ -96,10 +99,14 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     }
   }
 
-  private static DB openEngine(Path directory, Engines.Engine engine, String pathOption)
+  private interface EngineStep<T> {
+    T run(Path directory) throws IOException;
+  }
+
+  private static <T> T call(EngineStep<T> step, Path directory, String pathOption)
       throws IOException, StorageException {
     try {
-      return engine.open(directory);
+      return step.run(directory);
     } catch (IOException | RuntimeException e) {
       String message = Causes.describe(e);
       if (LOCKED.stream().anyMatch(message::startsWith)) {

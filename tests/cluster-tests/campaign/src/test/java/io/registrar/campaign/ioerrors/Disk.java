@@ -12,6 +12,11 @@ record Disk(Path home) {
     return home.resolve("disk");
   }
 
+  /** Where LevelDB keeps the registry's files. */
+  Path levelDb() {
+    return directory().resolve("registry.leveldb/registry.db");
+  }
+
   void beginTrace() throws IOException {
     Files.createFile(home.resolve("trace"));
   }

@@ -1,5 +1,12 @@
 package io.registrar.campaign.ioerrors;
 
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
 /**
  * Takes masters through a phase. It stops writing when the fault strikes, because a commit in
  * flight would report a failure that an idle master may miss. Its short waits only give work in the
@@ -10,7 +17,7 @@ record Life(SetUp setUp, Masters masters, Disk disk) {
   private static final int LARGE_BYTES = 900_000;
 
   /** Lives, on a sound disk, through all that comes before the phase. */
-  void leadUpTo(Phase phase) {
+  void leadUpTo(Phase phase) throws IOException {
     if (phase == Phase.START) {
       return;
     }
@@ -27,11 +34,32 @@ record Life(SetUp setUp, Masters masters, Disk disk) {
     if (phase == Phase.RESTART) {
       live(Phase.CLOSE);
     }
+    if (phase == Phase.TWO_LOGS) {
+      leaveTwoLogs();
+    }
+  }
+
+  /** Puts an older manifest and its files back, beside a newer log. */
+  private void leaveTwoLogs() throws IOException {
+    live(Phase.CLOSE);
+    Map<Path, byte[]> earlier = new HashMap<>();
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(disk.levelDb(), "{CURRENT,MANIFEST-*,*.log,*.sst}")) {
+      for (Path file : files) {
+        earlier.put(file, Files.readAllBytes(file));
+      }
+    }
+    masters.start();
+    requireAWrite();
+    live(Phase.CLOSE);
+    for (Map.Entry<Path, byte[]> file : earlier.entrySet()) {
+      Files.write(file.getKey(), file.getValue());
+    }
   }
 
   void live(Phase phase) {
     switch (phase) {
-      case START, CATCH_UP, RESTART -> {
+      case START, CATCH_UP, RESTART, TWO_LOGS -> {
         masters.start();
         Waits.within(START_SECONDS, () -> disk.hasStruck() || hasStarted());
         Waits.within(1, disk::hasStruck);

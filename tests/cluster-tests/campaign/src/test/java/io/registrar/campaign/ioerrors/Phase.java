@@ -14,13 +14,19 @@ enum Phase {
   CATCH_UP,
   CLOSE,
   /** A start on the files that such writes have left. */
-  RESTART;
+  RESTART,
+  /** A start on two logs of LevelDB, as after a kill before a full buffer has become a table. */
+  TWO_LOGS;
 
   boolean isRunning() {
     return this == COMMIT || this == IDLE || this == BULK;
   }
 
   boolean occursIn(SetUp setUp) {
-    return this != CATCH_UP || setUp.masters() > 1;
+    return switch (this) {
+      case CATCH_UP -> setUp.masters() > 1;
+      case TWO_LOGS -> setUp.isLevelDb();
+      default -> true;
+    };
   }
 }

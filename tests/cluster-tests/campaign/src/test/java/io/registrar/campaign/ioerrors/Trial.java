@@ -148,7 +148,7 @@ final class Trial {
         || !message.startsWith("the storage has not answered a commit")) {
       return message;
     }
-    return Files.readAllLines(disk.directory().resolve("registry.leveldb/registry.db/LOG")).stream()
+    return Files.readAllLines(disk.levelDb().resolve("LOG")).stream()
         .filter(line -> line.contains("background compaction error"))
         .findFirst()
         .map(line -> message + "; LOG: " + line)
