@@ -61,6 +61,22 @@ class TwoLogsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"MANIFEST-000004.bak", "repair.log", "._000005.sst"})
+  void aFileThatTheNativeEngineIgnoresIsLeftAlone(String name) throws Exception {
+    Map<String, String> stored = storeWithTwoLogs(work);
+    Path file = Files.writeString(TestStores.files(work).resolve(name), "notes");
+    assertThat(TestStores.contents(work)).isEqualTo(stored);
+    assertThat(file).hasContent("notes");
+  }
+
+  @Test
+  void theApplicationsOwnJavaPortKeepsItsSetting() throws Exception {
+    Map<String, String> stored = storeWithTwoLogs(work);
+    assertThat(TestStores.contents(work)).isEqualTo(stored);
+    assertThat(System.getProperty("leveldb.mmap")).isNull();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"leveldb-0.", "guava-"})
   void theNativeEngineOpensThemWithoutTheJavaEnginesJar(String jar) throws Exception {
     Map<String, String> stored = storeWithTwoLogs(work);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.iq80.leveldb.impl.Filename;
+import org.jspecify.annotations.Nullable;
 
 /**
  * [Internal] Names LevelDB's files as the native library does, which {@link Filename} does not: it
@@ -65,8 +66,13 @@ public final class JavaEngineFileNames {
     return Filename.lockFileName();
   }
 
-  public static Filename.FileInfo parseFileName(File file) {
-    return Filename.parseFileName(file);
+  /** Null for a file that is not LevelDB's, such as {@code repair.log}. */
+  public static Filename.@Nullable FileInfo parseFileName(File file) {
+    try {
+      return Filename.parseFileName(file);
+    } catch (NumberFormatException notNumbered) {
+      return null;
+    }
   }
 
   /** Fails unchecked, because the port answers an {@code IOException} by deleting tables. */

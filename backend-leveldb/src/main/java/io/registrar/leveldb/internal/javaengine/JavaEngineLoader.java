@@ -27,8 +27,14 @@ public final class JavaEngineLoader extends ClassLoader {
   private static final String PORT = "org.iq80.leveldb.";
   private static final String ORIGINAL = "org/iq80/leveldb/impl/Filename";
   private static final String REPLACEMENT = pathOf(JavaEngineFileNames.class);
+
+  /** The copy's own name for the port's property, which the application may set too. */
+  private static final String MAPS_FILES = "leveldb.mmap.registrar";
+
   private static final Map<String, String> REPLACEMENTS =
       Map.of(
+          "leveldb.mmap",
+          MAPS_FILES,
           ORIGINAL,
           REPLACEMENT,
           "java/io/FileInputStream",
@@ -82,6 +88,9 @@ public final class JavaEngineLoader extends ClassLoader {
 
   /** Opens or creates a database; fails as the port does. */
   public static DB open(Options options, File directory) throws IOException {
+    // Read once, when the port's classes are loaded. Through a mapped file, a full disk is an
+    // InternalError at some later access instead of an IOException.
+    System.setProperty(MAPS_FILES, "false");
     return JavaEngineOpening.openOrRelease(directory, it -> construct(options, directory, it));
   }
 

@@ -123,7 +123,6 @@ class JavaEngineFailureTest {
   }
 
   private DB open() throws IOException {
-    System.setProperty("leveldb.mmap", "false");
     Options options =
         new Options().compressionType(CompressionType.NONE).writeBufferSize(BUFFER_BYTES);
     return JavaEngineLoader.open(options, directory.toFile());
