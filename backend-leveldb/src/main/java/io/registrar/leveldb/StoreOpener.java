@@ -69,7 +69,9 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     diskSpace.requireToOpen(check.logBytes(), check.tableBytes());
     check.torn().forEach(file -> LOG.info("{} ends in a torn write: truncating it", file));
     check.repair();
-    if (check.hasOlderLog() && call(engine::replayOlderLogs, directory, pathOption)) {
+    if (check.hasOlderLog() && engine.dropsOlderLogs()) {
+      check = null; // it holds the logs' contents, and the replay needs that heap
+      call(Engines::replayLogs, directory, pathOption);
       check = StoreCheck.run(directory);
       check.repair();
     }

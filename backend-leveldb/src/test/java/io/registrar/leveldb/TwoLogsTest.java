@@ -1,10 +1,14 @@
 package io.registrar.leveldb;
 
 import static io.registrar.leveldb.TestStores.SOON;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.spi.Batch;
+import io.registrar.spi.Header;
+import io.registrar.spi.RecordKey;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
@@ -18,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,26 +87,56 @@ class TwoLogsTest {
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(entry -> !new File(entry).getName().startsWith(jar))
             .collect(joining(File.pathSeparator));
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    Process child =
-        new ProcessBuilder(
-                java,
-                "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-                "-cp",
-                classPath,
-                Reader.class.getName(),
-                work.toString())
-            .redirectErrorStream(true)
-            .start();
 
-    assertThat(child.inputReader().lines())
+    assertThat(outputOfAReader("-cp", classPath))
         .anyMatch(line -> line.contains("Java port cannot be loaded"))
-        .contains(new TreeMap<>(stored).toString());
+        .contains(summary(stored));
+  }
+
+  @Test
+  void twoLogsOfTheLargestBatchesOpenInASmallHeap() throws Exception {
+    Map<String, String> stored = new HashMap<>();
+    commitLargeBatch("older", stored);
+    Path earlier = Files.createDirectory(work.resolve("earlier"));
+    copy(TestStores.files(work), earlier);
+    commitLargeBatch("newer", stored);
+    copy(earlier, TestStores.files(work));
+
+    String classPath = System.getProperty("java.class.path");
+    assertThat(outputOfAReader("-XX:+UseG1GC", "-Xmx112m", "-cp", classPath))
+        .contains(summary(stored));
+  }
+
+  private void commitLargeBatch(String prefix, Map<String, String> stored) throws Exception {
+    String value = "v".repeat(100_000);
+    var batch = Batch.of(Header.of(new byte[1]));
+    for (int number = 0; number < 160; number++) {
+      batch.put(new RecordKey("agent", prefix + number), value.getBytes(UTF_8));
+      stored.put(prefix + number, value);
+    }
+    try (Storage storage = TestStores.open(work, "registry", "native");
+        StorageSession session = TestStores.acquire(storage)) {
+      session.commit(batch.build(), SOON);
+    }
+  }
+
+  private List<String> outputOfAReader(String... options) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
+    command.addAll(List.of(options));
+    command.addAll(List.of(Reader.class.getName(), work.toString()));
+    Process child = new ProcessBuilder(command).redirectErrorStream(true).start();
+    return child.inputReader().lines().toList();
+  }
+
+  private static String summary(Map<String, String> records) {
+    return records.size() + " records with the hash " + records.hashCode();
   }
 
   public static final class Reader {
     public static void main(String[] arguments) throws Exception {
-      System.out.println(TestStores.contents(Path.of(arguments[0])));
+      System.out.println(summary(TestStores.contents(Path.of(arguments[0]))));
     }
   }
 
