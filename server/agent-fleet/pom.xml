@@ -14,7 +14,7 @@
   <description>Simulated agents that register with a master, and check that it keeps what it acknowledged.</description>
 
   <properties>
-    <module.name>io.registrar.example.fleet</module.name>
+    <module.name>io.registrar.server.fleet</module.name>
   </properties>
 
   <dependencies>

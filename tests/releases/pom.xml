@@ -112,7 +112,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The tests of clusters start earlier releases too. -->
+        <!-- The tests of clusters use the stores too. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>

@@ -83,7 +83,7 @@
       <artifactId>tck-fault</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Builds and starts earlier releases, and has their stores. -->
+    <!-- Has the stores of earlier releases. -->
     <dependency>
       <groupId>io.registrar</groupId>
       <artifactId>releases</artifactId>

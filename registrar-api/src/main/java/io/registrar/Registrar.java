@@ -9,14 +9,12 @@ import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
-import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.watch.Watch;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.MDC;
@@ -70,17 +68,6 @@ public final class Registrar implements AutoCloseable {
             LeadingRegistrar::close);
   }
 
-  private static Registrar recoverWith(
-      Storage storage, RegistrarOptions options, KnownRecords known) throws RecoveryException {
-    try {
-      Registrar registrar = new Registrar(storage, options.setup(), known);
-      registrar.inner.handedOut();
-      return registrar;
-    } catch (UnfitRegistryException e) {
-      throw new RecoveryException(e);
-    }
-  }
-
   /**
    * Takes over the registry in this storage, or creates one in an empty storage, and leads it. The
    * first commit, which records the leader, is durable on return.
@@ -95,33 +82,13 @@ public final class Registrar implements AutoCloseable {
    */
   public static Registrar recover(Storage storage, RegistrarOptions options)
       throws RecoveryException {
-    return recoverWith(storage, options, KnownRecords.NONE);
-  }
-
-  /**
-   * As {@link #recover(Storage, RegistrarOptions)}, but uses a standby's warm copy. If its digest
-   * matches the registry's, no records are read. Closes the copy.
-   *
-   * @deprecated {@code LeaderElector.on} keeps such a copy, and takes over with it
-   */
-  @Deprecated
-  public static Registrar recover(Storage storage, RegistrarOptions options, WarmRegistry warm)
-      throws RecoveryException {
-    try (warm) {
-      return recoverWith(storage, options, warm.follower);
+    try {
+      Registrar registrar = new Registrar(storage, options.setup(), KnownRecords.NONE);
+      registrar.inner.handedOut();
+      return registrar;
+    } catch (UnfitRegistryException e) {
+      throw new RecoveryException(e);
     }
-  }
-
-  /**
-   * Recovers on the target of this master's own move, without reading the records if {@code known}
-   * matches the digest. Win the target's election first.
-   *
-   * @deprecated {@code LeaderElector.move} moves the registry and leads it on the target
-   */
-  @Deprecated
-  public static Registrar recoverAfterMove(Storage storage, RegistrarOptions options, Records known)
-      throws RecoveryException {
-    return recoverWith(storage, options, version -> Optional.of(known));
   }
 
   /**

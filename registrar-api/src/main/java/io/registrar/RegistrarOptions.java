@@ -130,9 +130,8 @@ public final class RegistrarOptions {
   /**
    * These options for a registry that has moved to the named storage provider.
    *
-   * @deprecated {@link io.registrar.leader.LeaderElector#move} does this by itself
+   * @hidden
    */
-  @Deprecated
   public RegistrarOptions movedTo(String backend) {
     Builder moved = settings.copy();
     witness().ifPresent(old -> moved.witness(new Witness(old.file(), backend)));
@@ -142,10 +141,8 @@ public final class RegistrarOptions {
   /**
    * These options for a master that has learnt its address.
    *
-   * @deprecated give the address to the {@link io.registrar.leader.ElectorBuilder}, which can also
-   *     wait for it
+   * @hidden
    */
-  @Deprecated
   public RegistrarOptions listeningAt(String address) {
     Builder there = settings.copy();
     there.master = new MasterInfo(master().id(), master().hostname(), address, master().version());

@@ -1,7 +1,6 @@
 package io.registrar;
 
 import io.registrar.internal.header.RegistryHeader;
-import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.WitnessFile;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Snapshot;
@@ -10,7 +9,6 @@ import io.registrar.spi.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * [For embedders] A local file, outside the storage, that records the backend, registry id and
@@ -59,41 +57,6 @@ public final class Witness {
   }
 
   /**
-   * Refuses a backend other than the one recorded for this work directory. Call it before opening
-   * the storage, so that no store is created by mistake.
-   *
-   * @throws RecoveryException naming the recorded backend, or if the file cannot be read
-   * @deprecated {@code LeaderElector.on} checks the witness before it opens the storage
-   */
-  @Deprecated
-  public void requireSameBackend() throws RecoveryException {
-    try {
-      new WitnessFile(this).lastInThisBackend();
-    } catch (UnfitRegistryException e) {
-      throw new RecoveryException(e);
-    }
-  }
-
-  /**
-   * Restores a storage's saved high-water marks ({@link Storage#toRemember}), so that it avoids a
-   * stale copy of its engine. {@link Registrar#recover} and {@link RegistryReader} do so
-   * themselves; a master that uses the storage earlier, such as for an election, calls this first.
-   *
-   * @throws RecoveryException if the file cannot be read, or names another backend
-   * @deprecated {@code LeaderElector.on} does this before it stands for election
-   */
-  @Deprecated
-  public void remind(Storage storage) throws RecoveryException {
-    try {
-      new WitnessFile(this)
-          .lastInThisBackend()
-          .ifPresent(seen -> storage.recall(seen.remembered()));
-    } catch (UnfitRegistryException e) {
-      throw new RecoveryException(e);
-    }
-  }
-
-  /**
    * Records a newly imported registry. An existing witness is left unchanged, so that the master
    * validates the registry against it. The file also marks the directory as a master's.
    *
@@ -109,23 +72,6 @@ public final class Witness {
             stored.lastSeen(
                 RegistryHeader.of(filled.header()), filled.epoch(), filled.version(), storage));
       }
-    }
-  }
-
-  /**
-   * The backend that the registry was last seen in, if it is not the one in use. Either the
-   * configuration is wrong or the registry has moved; only the contents of the configured storage
-   * show which.
-   *
-   * @throws RecoveryException if the file cannot be read
-   * @deprecated {@code LeaderElector.on} tells a move from a mistake by itself
-   */
-  @Deprecated
-  public Optional<String> otherBackend() throws RecoveryException {
-    try {
-      return new WitnessFile(this).otherBackend();
-    } catch (UnfitRegistryException e) {
-      throw new RecoveryException(e);
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.RegistryMove.Moved;
 import io.registrar.RegistryMove.Place;
+import io.registrar.internal.witness.WitnessFile;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
@@ -107,7 +108,8 @@ class RegistryMoveTest {
     Files.copy(work.resolve(Witness.FILE_NAME), other.resolve(Witness.FILE_NAME));
     move(target).run(Registrar.recover(old, in("old")));
     Witness there = Witness.in(other, "new");
-    assertThatThrownBy(there::requireSameBackend).hasMessageContaining("choose the storage 'old'");
+    assertThatThrownBy(new WitnessFile(there)::lastInThisBackend)
+        .hasMessageContaining("choose the storage 'old'");
     RegistrarOptions before =
         RegistrarOptions.leading(plain().master()).witness(Witness.in(other, "old")).build();
     assertThatThrownBy(() -> Registrar.recover(old, before))
@@ -132,7 +134,7 @@ class RegistryMoveTest {
         .as("another one")
         .hasMessageContainingAll("are in the registry storage 'old'", "choose the storage 'old'");
     Registrar.recover(target, in(other, "new")).close();
-    assertThat(Witness.in(other, "new").otherBackend()).isEmpty();
+    assertThat(new WitnessFile(Witness.in(other, "new")).otherBackend()).isEmpty();
   }
 
   /** What comes in while changes are held is part of the move, or told that nothing was changed. */
@@ -218,7 +220,7 @@ class RegistryMoveTest {
     assertThatThrownBy(() -> Registrar.recover(target, plain()))
         .hasMessageContaining("zk://...@host/a")
         .hasMessageContainingAll("back to --registry=old", "start this master with those settings");
-    assertThat(Witness.in(work, "old").otherBackend())
+    assertThat(new WitnessFile(Witness.in(work, "old")).otherBackend())
         .as("this machine had been told of the new place")
         .contains("new");
     try (Registrar again = Registrar.recover(old, in("old"))) {

@@ -3,9 +3,15 @@ package io.registrar;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.follow.FeedFollower;
+import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
 import io.registrar.record.Codec;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
+import io.registrar.spi.Storage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -31,11 +37,11 @@ class SlowDecodingTest {
         Registrar leader = Registrar.recover(storage, options("leader", NOTE))) {
       put(leader, "first=1");
       int readsBefore = storage.reads.get();
-      try (WarmRegistry warm = WarmRegistry.follow(storage, options("standby", slowNote))) {
+      try (FeedFollower warm = follow(storage, options("standby", slowNote))) {
         await("it decodes the records", decodable::hasQueuedThreads);
         commitAndForget(leader, storage, random);
         decodable.release();
-        await("it has a copy", () -> warm.latest().isPresent());
+        await("it has a copy", () -> warm.followed().isPresent());
         await("it decodes the changes", decodable::hasQueuedThreads);
         commitAndForget(leader, storage, random);
         decodable.release(1_000_000);
@@ -43,8 +49,9 @@ class SlowDecodingTest {
         for (int i = 0; i < 3; i++) {
           long version = leader.registry().version();
           await(
-              "it follows", () -> warm.latest().filter(it -> it.version() == version).isPresent());
-          assertThat(warm.latest().orElseThrow().all(slowNote))
+              "it follows",
+              () -> warm.followed().filter(it -> it.version() == version).isPresent());
+          assertThat(warm.followed().orElseThrow().all(slowNote))
               .containsExactlyElementsOf(leader.registry().all(NOTE).toList());
           put(leader, "later=" + i);
         }
@@ -105,6 +112,12 @@ class SlowDecodingTest {
           }
         };
     return RecordType.of("note", codec, note -> note.substring(0, note.indexOf('=')));
+  }
+
+  private static FeedFollower follow(Storage storage, RegistrarOptions options) {
+    StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
+    var setup = new LocalCopy(standing).setup(options, RegistrarObserver.NONE, new ForeignCalls());
+    return new FeedFollower(storage, setup, standing);
   }
 
   private static RegistrarOptions options(String id, RecordType<String> type) {

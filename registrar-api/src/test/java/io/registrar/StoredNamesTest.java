@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.internal.witness.LastSeen;
 import io.registrar.internal.witness.WitnessFile;
+import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.AgentState;
 import io.registrar.record.Drain;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.Machine;
+import io.registrar.record.MasterInfo;
 import io.registrar.record.ResourceProvider;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,7 +63,9 @@ class StoredNamesTest {
         witness.file(),
         "{'backend':'leveldb','registry':'id','epoch':3,'version':7,'format':2}"
             .replace('\'', '"'));
-    assertThatThrownBy(witness::requireSameBackend)
+    RegistrarOptions options =
+        RegistrarOptions.leading(new MasterInfo("m", "h", "", "")).witness(witness).build();
+    assertThatThrownBy(() -> Registrar.recover(new InMemoryStorage(), options))
         .isInstanceOf(RecoveryException.class)
         .hasMessageContaining("format 2")
         .hasMessageContaining("start the newer program");

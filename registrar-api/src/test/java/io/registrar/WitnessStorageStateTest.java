@@ -36,7 +36,7 @@ class WitnessStorageStateTest {
       storage.toRemember = Map.of("timeline", 4L);
       assertThat(registrar.registry().version()).isEqualTo(1);
     }
-    witness().remind(storage);
+    new RegistryReader(storage, options()).read();
     assertThat(storage.recalled).containsEntry("timeline", 4L);
   }
 

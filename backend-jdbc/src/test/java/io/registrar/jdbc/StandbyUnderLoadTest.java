@@ -4,9 +4,14 @@ import static io.registrar.jdbc.TestDatabase.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Registrar;
+import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
-import io.registrar.WarmRegistry;
 import io.registrar.fixture.sql.MySqlServer;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.follow.FeedFollower;
+import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
 import io.registrar.record.Codec;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
@@ -65,7 +70,7 @@ class StandbyUnderLoadTest {
     try (Registrar leader = Registrar.recover(leading, options("leader", NOTE));
         Statement statement = admin.createStatement()) {
       put(leader, "before");
-      try (WarmRegistry warm = WarmRegistry.follow(following, options("standby", slow))) {
+      try (FeedFollower warm = follow(following, options("standby", slow))) {
         Deadline.after(TIMEOUT).await("the standby decodes", decoding::isDone);
         long during = put(leader, "during");
         Deadline.after(TIMEOUT).await("the feed is read", () -> following.told == during);
@@ -76,7 +81,7 @@ class StandbyUnderLoadTest {
         Deadline.after(TIMEOUT)
             .await(
                 "the standby follows",
-                () -> warm.latest().filter(copy -> copy.version() == after).isPresent());
+                () -> warm.followed().filter(copy -> copy.version() == after).isPresent());
         assertThat(following.reads).hasValue(1);
       }
     } finally {
@@ -105,6 +110,12 @@ class StandbyUnderLoadTest {
           return id;
         });
     return leader.registry().version();
+  }
+
+  private static FeedFollower follow(Storage storage, RegistrarOptions options) {
+    StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
+    var setup = new LocalCopy(standing).setup(options, RegistrarObserver.NONE, new ForeignCalls());
+    return new FeedFollower(storage, setup, standing);
   }
 
   private static RegistrarOptions options(String id, RecordType<Note> type) {

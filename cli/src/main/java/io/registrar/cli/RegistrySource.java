@@ -79,7 +79,7 @@ public final class RegistrySource {
           Stream.of(only.kind().map(kind -> "kind=" + kind), only.id().map(RegistrySource::id))
               .flatMap(Optional::stream)
               .collect(Collectors.joining("&", "?", ""));
-      // Turns off the pacing of saves. Older masters ignore a header but refuse a new parameter.
+      // Turns off the pacing of saves.
       InputStream answer = client().download("/snapshot" + query, Map.of("Priority", "u=0"));
       return SnapshotFile.open("the master's answer", answer);
     }

@@ -20,9 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BrokenDownloadTest {
   private static final String ERROR = "{\"error\":\"the registry is damaged\"}";
 
-  /** Masters up to 1.4.0 do not cut the connection. */
   @ParameterizedTest
-  @CsvSource({"503, 10, false", "200, 200000, false", "200, 200000, true"})
+  @CsvSource({"503, 0, false", "200, 200000, false", "200, 200000, true"})
   void theReasonIsShownAndNothingIsSaved(int status, int sent, boolean cut, @TempDir Path directory)
       throws IOException {
     try (StubServers servers = new StubServers()) {

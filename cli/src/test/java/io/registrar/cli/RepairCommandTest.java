@@ -82,13 +82,6 @@ class RepairCommandTest {
   }
 
   @Test
-  void anOlderMasterIsNamedAsSuch() throws Exception {
-    String master = master(404, "{\"error\":\"no route for POST /record/set-aside\"}");
-    assertThat(terminal.fail(ExitStatus.CANNOT_RUN, "set-aside", "job", "j", master))
-        .contains("release has no repairs");
-  }
-
-  @Test
   void unreadableRecordsAreSetAsideOnlyOnceTheirNumberWasShown() throws Exception {
     String master =
         master(200, "{\"version\":7,\"count\":3,\"ids\":[\"a\",\"b\"],\"digest\":\"" + OLD + "\"}");

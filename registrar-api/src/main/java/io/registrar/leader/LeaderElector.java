@@ -106,17 +106,6 @@ public class LeaderElector implements AutoCloseable {
     return new ElectorBuilder(storage, workDirectory, source);
   }
 
-  /**
-   * Starts the elector on daemon threads. Does not block.
-   *
-   * @deprecated use {@link #on}, which cannot forget the witness
-   */
-  @Deprecated
-  public static LeaderElector start(
-      StorageSource storage, LeaderOptions options, LeaderListener listener) {
-    return begin(storage, options.settings(), listener);
-  }
-
   static LeaderElector begin(
       StorageSource source, ElectorSettings settings, LeaderListener listener) {
     return new Viewable(new ElectorLoop(source, settings, listener).begin());
@@ -332,12 +321,7 @@ public class LeaderElector implements AutoCloseable {
     return state.observe(observer);
   }
 
-  /**
-   * As {@link #handOver}, but then {@link AfterLostLead} applies.
-   *
-   * @deprecated use {@link #handOver} to stand by, or {@link #standDown} to end
-   */
-  @Deprecated
+  /** As {@link #handOver}, but then {@link AfterLostLead} applies. */
   public void resign() {
     loop.term.resign();
   }

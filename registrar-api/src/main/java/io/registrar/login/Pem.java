@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -21,15 +19,6 @@ public final class Pem {
   public static final String PASSWORD = "";
 
   private Pem() {}
-
-  /**
-   * The certificates in a file, in their order.
-   *
-   * @throws IOException if there is none
-   */
-  public static List<X509Certificate> certificates(Path file) throws IOException {
-    return new PemReader(file).certificates();
-  }
 
   /**
    * Loads a certificate chain and its private key.

@@ -16,13 +16,6 @@ public final class RecordsFollower {
   private final EntryDecoder decoder;
 
   /**
-   * @param types the types that this program knows; records of other kinds are kept as they are
-   */
-  public RecordsFollower(Collection<RecordType<?>> types) {
-    this(types, Runnable::run);
-  }
-
-  /**
    * @param watched runs each call of an embedder's codec, at once and on the calling thread
    */
   public RecordsFollower(Collection<RecordType<?>> types, Executor watched) {

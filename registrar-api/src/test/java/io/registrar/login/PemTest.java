@@ -3,6 +3,7 @@ package io.registrar.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.registrar.internal.PemReader;
 import io.registrar.internal.TlsMaterial;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class PemTest {
 
   @Test
   void theChainOfTheKeyIsFoundInAnyOrder() throws Exception {
-    X509Certificate root = Pem.certificates(directory.resolve("root.pem")).get(0);
+    X509Certificate root = new PemReader(directory.resolve("root.pem")).certificates().get(0);
     for (String parts :
         List.of(
             "rsa.old rsa.pem root.pem",

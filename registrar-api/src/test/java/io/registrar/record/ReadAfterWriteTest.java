@@ -48,12 +48,13 @@ class ReadAfterWriteTest {
   }
 
   @Test
-  void collidingNamesAreRefusedIfAnEarlierReleaseCouldNotReadThem() {
-    Records records = Records.EMPTY.with(Agent.TYPE, colliding("ascii", 0, 3000, "e"));
-    assertThatThrownBy(() -> records.with(Agent.TYPE, colliding("a", 0, 3000, "é")))
-        .hasMessageContaining("same hash");
-    Any own = new Any("a", colliding("a", 0, 3000, "e").attributes());
-    assertThatThrownBy(() -> records.with(ANY, own)).hasMessageContaining("same hash");
+  void collidingNamesAreStoredAndComeBack() {
+    Agent agent = colliding("a", 0, 3000, "é");
+    Any own = new Any("a", agent.attributes());
+    Records records = Records.EMPTY.with(Agent.TYPE, agent).with(ANY, own);
+    Records read = Records.load(records.stored().toList(), List.of(Agent.TYPE, ANY));
+    assertThat(read.all(Agent.TYPE)).containsExactly(agent);
+    assertThat(read.all(ANY)).containsExactly(own);
   }
 
   @Test

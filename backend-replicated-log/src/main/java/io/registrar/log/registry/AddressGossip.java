@@ -106,13 +106,11 @@ final class AddressGossip {
       }
       String master = in.readUTF();
       Map<MemberId, AddressBook.DatedAddress> addresses = new LinkedHashMap<>();
-      // Releases up to 1.6.0 send any number, and those of the newest members last.
       for (int left = in.readUnsignedShort(); left > 0; left--) {
         MemberId about = new MemberId(in.readUnsignedShort());
         long since = in.readLong();
         addresses.put(about, new AddressBook.DatedAddress(MemberAddress.read(in.readUTF()), since));
       }
-      // Earlier releases end the note before this byte, and ignore it.
       heard(from, new Master(master, in.read() == 1));
       addresses.forEach(book::merge);
     } catch (IOException | IllegalArgumentException e) {

@@ -6,8 +6,8 @@ import io.registrar.log.paxos.Bytes;
  * What a note between members is about, as its first byte says. Every reader sees every note, and
  * asks for the kind before it decodes one.
  *
- * <p>Releases up to 1.6.0 try to read each note that does not begin with 0 as a {@link #LEADER}. So
- * the other kinds go on with {@code 0xFFFF}, which those releases reject as the length of a string.
+ * <p>The kinds after {@link #LEADER} go on with {@code 0xFFFF}. It carries nothing, but is part of
+ * the format: a member ignores such a note without it.
  */
 enum NoteKind {
   /** The sender no longer leads; see {@link LeaderAnnouncer}. */

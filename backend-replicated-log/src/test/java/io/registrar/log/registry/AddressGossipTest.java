@@ -8,9 +8,6 @@ import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.support.Deadline;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,23 +72,6 @@ class AddressGossipTest {
     assertThat(reader.wouldRefuse(new MemberId(200))).isTrue();
     assertThat(reader.masterOf(TWO)).contains("http://two");
     assertThat(reader.masterOf(new MemberId(3))).isEmpty();
-  }
-
-  @Test
-  void theLongListOfAnEarlierReleaseIsReadToItsEnd() throws IOException {
-    ByteArrayOutputStream note = new ByteArrayOutputStream();
-    DataOutputStream out = new DataOutputStream(note);
-    out.write(new byte[] {4, -1, -1, 0, 0, 0, 100});
-    for (int id = 1; id <= 100; id++) {
-      out.writeShort(id);
-      out.writeLong(id);
-      out.writeUTF("host:" + id);
-    }
-    there.setMembers(List.of(new MemberId(100)));
-
-    teller.onNote(ONE, Bytes.of(note.toByteArray()));
-
-    assertThat(there.find(new MemberId(100))).contains(MemberAddress.read("host:100"));
   }
 
   @Test

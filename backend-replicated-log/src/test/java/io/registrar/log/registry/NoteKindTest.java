@@ -32,7 +32,7 @@ class NoteKindTest {
   }
 
   @Test
-  void anEarlierReleaseTakesNoOtherNoteForAnAnnouncement() {
+  void theOtherNotesGoOnWithWhatIsNoString() {
     assertThat(notes).extracting(note -> (int) note[0]).containsExactly(2, 3);
     for (byte[] note : notes) {
       DataInputStream afterTheKind = new DataInputStream(new ByteArrayInputStream(note, 1, 99));

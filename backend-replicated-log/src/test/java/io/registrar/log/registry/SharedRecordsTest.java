@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Principal;
 import io.registrar.Registrar;
+import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
-import io.registrar.WarmRegistry;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.follow.FeedFollower;
+import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
 import io.registrar.log.internal.port.StateMachine;
 import io.registrar.record.Codec;
 import io.registrar.record.MasterInfo;
@@ -51,7 +56,8 @@ class SharedRecordsTest {
   void aRecordIsHeldOnceWhateverItsCodecDoesToArrays() throws Exception {
     try (Storage storage = open();
         Registrar registrar = Registrar.recover(storage, options);
-        WarmRegistry standby = WarmRegistry.follow(storage, options, registrar.registry())) {
+        FeedFollower standby = follow(storage, options)) {
+      assertThat(standby.awaitCopy(CALL)).isTrue();
       for (String text : List.of("one", "two")) {
         registrar.applyAndWait(
             edit -> {
@@ -109,6 +115,12 @@ class SharedRecordsTest {
       } while (!next.key().equals(key));
       return next.value();
     }
+  }
+
+  private static FeedFollower follow(Storage storage, RegistrarOptions options) {
+    StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
+    var setup = new LocalCopy(standing).setup(options, RegistrarObserver.NONE, new ForeignCalls());
+    return new FeedFollower(storage, setup, standing);
   }
 
   private Storage open() throws StorageException {

@@ -3,8 +3,13 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Registrar;
+import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
-import io.registrar.WarmRegistry;
+import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.follow.FeedFollower;
+import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
 import io.registrar.record.Codec;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
@@ -49,7 +54,7 @@ class StandbyUnderLoadTest {
         Registrar leader = Registrar.recover(storage, options("leader", NOTE))) {
       Observed following = new Observed(storage);
       put(leader, "before");
-      try (WarmRegistry warm = WarmRegistry.follow(following, options("standby", slow))) {
+      try (FeedFollower warm = follow(following, options("standby", slow))) {
         Deadline.after(TIMEOUT).await("the standby decodes", decoding::isDone);
         for (int i = 0; i < 10; i++) {
           long version = put(leader, String.valueOf(i).repeat(1_000_000));
@@ -60,7 +65,7 @@ class StandbyUnderLoadTest {
         Deadline.after(TIMEOUT)
             .await(
                 "the standby follows",
-                () -> warm.latest().filter(copy -> copy.version() == following.told).isPresent());
+                () -> warm.followed().filter(copy -> copy.version() == following.told).isPresent());
         assertThat(following.reads).hasValue(1);
       }
     } finally {
@@ -93,6 +98,12 @@ class StandbyUnderLoadTest {
           return "";
         });
     return leader.registry().version();
+  }
+
+  private static FeedFollower follow(Storage storage, RegistrarOptions options) {
+    StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
+    var setup = new LocalCopy(standing).setup(options, RegistrarObserver.NONE, new ForeignCalls());
+    return new FeedFollower(storage, setup, standing);
   }
 
   private static RegistrarOptions options(String id, RecordType<Note> type) {

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 /** A source tree whose reference master is built, which brings the library and every storage. */
 public record Build(Path checkout) {
   static final String MASTER = "server/reference-master";
-  private static final String MASTER_UP_TO_1_1_0 = "examples/reference-master";
   static final List<String> MAVEN =
       List.of("mvn", "-q", "-B", "-DskipTests", "package", "-pl", ":reference-master", "-am");
 
@@ -77,8 +76,7 @@ public record Build(Path checkout) {
   }
 
   private Path master() {
-    Path former = checkout.resolve(MASTER_UP_TO_1_1_0);
-    return Files.exists(former.resolve("pom.xml")) ? former : checkout.resolve(MASTER);
+    return checkout.resolve(MASTER);
   }
 
   private Path libraries() {

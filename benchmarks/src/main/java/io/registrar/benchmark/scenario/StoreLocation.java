@@ -3,9 +3,9 @@ package io.registrar.benchmark.scenario;
 import io.registrar.benchmark.harness.Distance;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Trial;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderListener;
-import io.registrar.leader.LeaderOptions;
 import io.registrar.leader.StorageSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,19 +87,18 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
     return StorageSource.named(provider, Files.createDirectories(directory), options);
   }
 
-  @SuppressWarnings("deprecation") // comparisons run this class on earlier builds too
   LeaderElector elector(LeaderListener listener) throws IOException {
-    return LeaderElector.start(source(), LeaderOptions.of(RegistrarTarget.options()), listener);
+    return builder(listener).start();
   }
 
-  /**
-   * Only {@code LeaderElector.on} offers crash detection. It keeps a witness, so each process has a
-   * directory.
-   */
   LeaderElector elector(LeaderListener listener, String crashDetection) throws IOException {
-    return LeaderElector.on(provider, Files.createTempDirectory(directory, "master"), options)
-        .listener(listener)
-        .crashDetection(crashDetection)
-        .start();
+    return builder(listener).crashDetection(crashDetection).start();
+  }
+
+  /** An elector keeps a witness, so each process has a directory. */
+  private ElectorBuilder builder(LeaderListener listener) throws IOException {
+    StorageSource source = source();
+    return LeaderElector.on(provider, Files.createTempDirectory(directory, "master"), source)
+        .listener(listener);
   }
 }

@@ -1,6 +1,5 @@
 package io.registrar.benchmark.compare;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -11,13 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BuildTest {
-  @Test
-  void anEarlierReleaseHasItsMasterAmongTheExamples(@TempDir Path checkout) throws IOException {
-    Path master = checkout.resolve("examples/reference-master");
-    Files.createDirectories(master.resolve("target/lib"));
-    Files.createFile(master.resolve("pom.xml"));
-    assertThat(new Build(checkout).side("old", "log").classPath()).contains(master.toString());
-  }
 
   @Test
   void onlyABuildOfTheCurrentSourcesIsCompared(@TempDir Path checkout) throws IOException {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = {
       "Shows records as they are added (+), changed (*) and deleted (-), until interrupted.",
-      "Polls a storage or an older master. A change that is soon undone may be missed."
+      "Without a master it polls the storage, and may miss a change that is soon undone."
     })
 public final class WatchVerb extends InspectVerb {
   private static final long RECONNECT_MILLIS = 200;

@@ -1,7 +1,6 @@
 package io.registrar.cli.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.cli.CannotRunException;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.MasterUrls;
@@ -27,7 +26,6 @@ final class ClusterProbe {
   /** Bounds discovery, since responses could name new masters indefinitely. */
   private static final int MAX_MASTERS = 64;
 
-  private static final String PROBE = "/health/in-order";
   private static final int RETRIES = 2;
   private static final long PAUSE_MILLIS = 500;
 
@@ -86,22 +84,10 @@ final class ClusterProbe {
         return MasterReport.none(
             master, "the server at " + master + " is not a master" + asked.proxyNote());
       }
-      MasterReport report = MasterReport.of(master, status, sent, Instant.now());
-      if (!status.has("inOrder") && report.trouble().isEmpty() && failsProbe(master)) {
-        ((ObjectNode) status).put("trouble", "its " + PROBE + " fails; read its log");
-      }
-      return report;
+      return MasterReport.of(master, status, sent, Instant.now());
     } catch (CannotRunException e) {
       return MasterReport.none(master, String.valueOf(e.getMessage()));
     }
-  }
-
-  /**
-   * The status of an earlier release leaves out reasons that its probe knows, such as a missing
-   * copy. One that is older than the probe answers 404, and is taken at its word.
-   */
-  private boolean failsProbe(URI master) throws CannotRunException, InterruptedException {
-    return client.at(master).statusOf(PROBE) >= 500;
   }
 
   /** The masters that this one knows of. */

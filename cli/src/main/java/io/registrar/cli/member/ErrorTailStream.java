@@ -29,7 +29,7 @@ final class ErrorTailStream extends InputStream {
   }
 
   /** The message of the error with which this text ends, if it does. */
-  static Optional<String> reason(String body) {
+  private static Optional<String> reason(String body) {
     JsonNode last =
         MasterClient.parse(body.substring(Math.max(0, body.lastIndexOf("{\"error\":"))));
     return Optional.ofNullable(body.endsWith("\"}") ? last.path("error").textValue() : null);

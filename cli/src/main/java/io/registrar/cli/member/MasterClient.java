@@ -117,20 +117,6 @@ public final class MasterClient {
     return read(readBody(response));
   }
 
-  /** The HTTP status with which a probe answers. */
-  int statusOf(String path) throws CannotRunException, InterruptedException {
-    Call call = new Call("GET", path, BodyPublishers.noBody(), timeLimit, Map.of());
-    try {
-      HttpResponse<Stream<String>> response = follow(call, BodyHandlers.ofLines(), Stream::close);
-      response.body().close();
-      return response.statusCode();
-    } catch (IOException e) {
-      throw failure(
-          master + " did not answer " + path + " (" + RequestFailures.printable(e.toString()) + ")",
-          e);
-    }
-  }
-
   /**
    * Sends a long-running request and follows its progress.
    *
@@ -327,10 +313,7 @@ public final class MasterClient {
   /** Always names the URL: a proxy's errors can look like a master's. */
   private CannotRunException refusal(HttpResponse<?> response, String body) {
     String answer = MasterUrls.asked(response) + " answers " + response.statusCode();
-    // Masters up to 1.4.0 may send the first bytes of a snapshot before the error.
-    Optional<String> error =
-        Optional.ofNullable(parse(body).path("error").textValue())
-            .or(() -> ErrorTailStream.reason(body));
+    Optional<String> error = Optional.ofNullable(parse(body).path("error").textValue());
     return failure(
         error.isPresent()
             ? error.get() + " (" + answer + ")" + hint(response)

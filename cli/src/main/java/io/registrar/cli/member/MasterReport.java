@@ -68,15 +68,8 @@ record MasterReport(URI asked, JsonNode status, String failure, Duration clock, 
     return trouble().map(why -> "the master at " + address() + what + why);
   }
 
-  /**
-   * Whether both answers may come from one process. An earlier release tells no id; its address or
-   * the instant at which its role began gives it away.
-   */
-  boolean mayBe(MasterReport other) {
-    if (status.has("id") || other.status.has("id")) {
-      return status.path("id").equals(other.status.path("id"));
-    }
-    return address().equals(other.address()) || time("since").equals(other.time("since"));
+  boolean isOfSameProcess(MasterReport other) {
+    return status.path("id").equals(other.status.path("id"));
   }
 
   /** Whether this is the master of that member of the storage. */

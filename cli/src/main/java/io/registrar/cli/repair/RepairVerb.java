@@ -68,14 +68,6 @@ abstract class RepairVerb extends Verb {
       if (answer.has("warning")) {
         err().println("warning: " + Cells.printable(answer.get("warning").asText()));
       }
-    } catch (CannotRunException e) {
-      if (String.valueOf(e.getMessage()).startsWith("no route for ")) {
-        throw new CannotRunException(
-            "nothing was changed: the master's release has no repairs; upgrade it: "
-                + e.getMessage(),
-            e);
-      }
-      throw e;
     } catch (IOException e) {
       throw new CannotRunException("the answer is not a master's; check with 'registrar get'", e);
     }

@@ -83,25 +83,6 @@ class RolloutGateTest {
   }
 
   @Test
-  void anEarlierReleaseIsJudgedByItsProbeIfItHasOne() {
-    second.to(STATUS, "{'state':'standby'}");
-    assertThat(gate(2)).isZero();
-    second.to("GET /health/in-order", "{'error':'this master has no current copy'}");
-    assertThat(gate(2)).isEqualTo(STOP);
-    second.to("GET /health/in-order", "{'status':'standby'}");
-    assertThat(gate(2)).isZero();
-  }
-
-  @Test
-  void anEarlierReleaseAtTwoPortsCountsOnce() throws Exception {
-    String earlier = "{'state':'standby','since':'2026-12-01T10:00:00.123456Z'}";
-    second.to(STATUS, earlier);
-    two += "," + masters.start(new Answers().to(STATUS, earlier));
-    assertThat(gate(3)).isEqualTo(STOP);
-    assertThat(gate(2)).isZero();
-  }
-
-  @Test
   void aMemberThatTheLeaderFindsBehindDoesNotCount() {
     first.to(STATUS, LEADS.replace("}", "," + members("voter", "behind") + "}"));
     assertThat(gate(2)).isEqualTo(STOP);

@@ -47,8 +47,7 @@ import org.jspecify.annotations.Nullable;
  *       {@link LockWatch} stops the writing, and only if the other directory has a lock file.
  *   <li>A new, empty directory in place of a deleted one is not another. Nor is one into which
  *       files were unpacked or copied.
- *   <li>A {@code RegistryReader} or a {@code WarmRegistry}, which have no elector, write their
- *       witness by its path.
+ *   <li>A {@code RegistryReader}, which has no elector, writes its witness by its path.
  * </ul>
  *
  * <p>Nothing here opens a file that exists, because closing it would release this process's lock.

@@ -165,7 +165,7 @@ final class CommitApplier {
     }
   }
 
-  /** Whether the feed has the latest commit. It has not while an older release leads. */
+  /** Whether the feed has the latest commit. It has not on PostgreSQL without its journal table. */
   boolean isFeedKept() throws StorageException {
     long version = StoredRegistry.head(storage, setup.options().fetchTimeout()).version();
     if (version == 0) {

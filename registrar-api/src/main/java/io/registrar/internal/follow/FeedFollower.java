@@ -268,8 +268,8 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
   /**
    * Whether to read all records again, which burdens the storage and so is done once in {@link
    * #REREAD_PERIOD} at most. A feed of merged changes must also have worked since the last read, or
-   * have the latest commit. Otherwise the leader may be of a release that does not keep the feed,
-   * and its next commit would make the new copy useless.
+   * have the latest commit. Otherwise the leader may not keep the feed, and its next commit would
+   * make the new copy useless.
    */
   private boolean isRereadWorthwhile() throws StorageException {
     return System.nanoTime() - readAt >= REREAD_PERIOD.toNanos()

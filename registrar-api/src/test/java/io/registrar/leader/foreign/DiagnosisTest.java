@@ -105,25 +105,6 @@ class DiagnosisTest {
     until("out of order", () -> elector.health().explanation().contains("own.db has been deleted"));
   }
 
-  @Test
-  @Tag("slow")
-  void aProxyThatKnowsNeitherMethodCausesNoWarning() throws Exception {
-    AtomicInteger calls = new AtomicInteger();
-    Supplier<Optional<?>> unknown =
-        () -> {
-          if (calls.incrementAndGet() % 2 == 0) {
-            return null;
-          }
-          throw new UnsupportedOperationException();
-        };
-    answers.put("deletedFile", unknown);
-    until("both answers have been judged", () -> calls.get() > 2);
-    answers.put("whyLost", unknown);
-
-    assertThat(loseTheLease()).contains("its lease was lost: it was cut off");
-    assertThat(elector.warnings()).noneMatch(it -> it.contains("deletedFile"));
-  }
-
   private String loseTheLease() throws Exception {
     // By the time that a term is counted, it watches its lease.
     until("the term", () -> ElectorView.of(elector).terms().begun() > 0);

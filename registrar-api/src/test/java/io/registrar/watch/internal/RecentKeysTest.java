@@ -95,7 +95,7 @@ class RecentKeysTest {
   }
 
   private static Registry after(Registry before, Batch batch) {
-    Records records = new RecordsFollower(List.of()).after(before.records(), batch);
+    Records records = new RecordsFollower(List.of(), Runnable::run).after(before.records(), batch);
     return new Registry(before.version() + 1, 1, records);
   }
 

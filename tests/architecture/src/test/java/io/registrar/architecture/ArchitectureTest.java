@@ -270,8 +270,7 @@ class ArchitectureTest {
           .doNotHaveSimpleName("TopPackage")
           .should()
           .dependOnClassesThat()
-          .haveNameMatching(
-              "io\\.registrar\\.(leader\\..*|Registrar|Registry(Edit|Reader|Move)|WarmRegistry)");
+          .haveNameMatching("io\\.registrar\\.(leader\\..*|Registrar|Registry(Edit|Reader|Move))");
 
   @ArchTest
   static void theTopPackageStaysSmall(JavaClasses classes) {

@@ -31,7 +31,7 @@ final class AgentMirror {
     return updates.get();
   }
 
-  /** Goes from master to master while the condition holds; an earlier release has no stream. */
+  /** Goes from master to master while the condition holds. */
   Void followWhile(BooleanSupplier wanted) throws InterruptedException {
     for (int turn = 0; wanted.getAsBoolean(); turn++) {
       try {

@@ -16,35 +16,31 @@ import java.util.stream.Stream;
  *
  * @param checkout its directory
  */
-public record BuiltRelease(Path checkout) {
+record BuiltRelease(Path checkout) {
   /** The version that is being tested. */
-  public static BuiltRelease today() {
+  static BuiltRelease today() {
     return new BuiltRelease(Checkout.ROOT);
   }
 
   /**
-   * A release, built from git's history once in each directory, unless {@code
+   * The last release, built from git's history once in each directory, unless {@code
    * -Dregistrar.built.COMMIT} names a checkout.
    */
-  public static BuiltRelease of(Release release, Path directory)
-      throws IOException, InterruptedException {
+  static BuiltRelease last(Path directory) throws IOException, InterruptedException {
     return new BuiltRelease(
         ReleaseCheckout.built(
             Checkout.ROOT,
-            release.commit(),
+            Release.last().commit(),
             directory,
-            "-Punchecked", // makes the jars of tests, which 1.3.0 needs
+            "-Punchecked",
             "-pl",
             ":reference-master",
             "-am"));
   }
 
   /** The command that starts a program: its module, and its main class. */
-  public List<String> command(String module, String mainClass, List<String> arguments) {
-    // Up to 1.1.0, the supported programs were among the examples.
-    String folder =
-        Files.exists(checkout.resolve("server/" + module + "/pom.xml")) ? "server" : "examples";
-    Path target = checkout.resolve(folder).resolve(module).resolve("target");
+  List<String> command(String module, String mainClass, List<String> arguments) {
+    Path target = checkout.resolve("server").resolve(module).resolve("target");
     List<String> classPath = new ArrayList<>(List.of(target.resolve("lib") + "/*"));
     try (Stream<Path> jars = Files.list(target)) {
       jars.map(Path::toString)

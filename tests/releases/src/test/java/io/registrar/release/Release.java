@@ -47,6 +47,10 @@ public enum Release {
     this.commit = commit;
   }
 
+  static Release last() {
+    return values()[values().length - 1];
+  }
+
   String commit() {
     return commit;
   }

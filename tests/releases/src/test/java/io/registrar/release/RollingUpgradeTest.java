@@ -17,7 +17,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -25,19 +24,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three masters, of an earlier release and of today's, one registry: they are upgraded one by one
- * and rolled back one by one while agents come and go. The lead moves all the while, and nothing is
+ * Three masters, of the last release and of today's, one registry: they are upgraded one by one and
+ * rolled back one by one while agents come and go. The lead moves all the while, and nothing is
  * lost.
  *
- * <p>{@code -Dregistrar.release=COMMIT} or {@code last} runs it against one release only, and
- * {@code -Dregistrar.built.COMMIT=DIRECTORY} names a checkout that is built already.
+ * <p>{@code -Dregistrar.built.COMMIT=DIRECTORY} names a checkout that is built already.
  */
 @Tag("long")
 class RollingUpgradeTest {
@@ -59,24 +55,10 @@ class RollingUpgradeTest {
     List<String> of(int place);
   }
 
-  static Stream<Release> releases() {
-    String only = System.getProperty("registrar.release");
-    if ("last".equals(only)) {
-      return Stream.of(Release.values()).max(Comparator.naturalOrder()).stream();
-    }
-    return Stream.of(Release.values()).filter(it -> only == null || it.commit().equals(only));
-  }
-
-  static Stream<Release> releasesWithMariaDb() {
-    return releases().filter(it -> it.compareTo(Release.SEVENTH) >= 0);
-  }
-
-  @ParameterizedTest
-  @MethodSource("releases")
-  void theReplicatedLog(Release release) throws Exception {
+  @Test
+  void theReplicatedLog() throws Exception {
     String all = new Ports().members(MASTERS);
     upgrade(
-        release,
         place ->
             List.of(
                 "--registry=replicated_log",
@@ -85,13 +67,11 @@ class RollingUpgradeTest {
                 "--log_election_timeout=4secs"));
   }
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void postgreSql(Release release) throws Exception {
+  @Test
+  void postgreSql() throws Exception {
     PostgresServer server = PostgresServer.shared();
     String database = server.createDatabase();
     upgrade(
-        release,
         place ->
             List.of(
                 "--registry=jdbc",
@@ -100,31 +80,27 @@ class RollingUpgradeTest {
                 "--jdbc_password_file=" + server.passwordFile()));
   }
 
-  @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("releasesWithMariaDb")
-  void mariaDb(Release release) throws Exception {
+  @Test
+  void mariaDb() throws Exception {
     MySqlServer server = MySqlServer.shared(MySqlServer.Flavour.MARIADB);
     List<String> flags = new ArrayList<>(List.of("--registry=jdbc"));
     server
         .options(server.url(server.createDatabase()))
         .forEach((option, value) -> flags.add("--" + option + "=" + value));
-    upgrade(release, place -> flags);
+    upgrade(place -> flags);
   }
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void zooKeeper(Release release) throws Exception {
-    // The releases before 1.0.0 read more nodes at once than the servers allow by default.
-    try (Quorum ensemble = Quorum.start(40, List.of("-Dzookeeper.multiRead.maxOps=1003"))) {
+  @Test
+  void zooKeeper() throws Exception {
+    try (Quorum ensemble = Quorum.start(40)) {
       upgrade(
-          release,
           place ->
               List.of("--registry=zookeeper", "--zk=zk://" + ensemble.addresses() + "/upgrade"));
     }
   }
 
-  private void upgrade(Release release, StorageFlags storage) throws Exception {
-    BuiltRelease earlier = BuiltRelease.of(release, built);
+  private void upgrade(StorageFlags storage) throws Exception {
+    BuiltRelease earlier = BuiltRelease.last(built);
     for (int place = 1; place <= MASTERS; place++) {
       ports.add(FreePorts.next());
       versions.add(earlier);
@@ -241,7 +217,7 @@ class RollingUpgradeTest {
     List<String> flags =
         new ArrayList<>(List.of("--master=" + all, "--file=" + work.resolve("fleet.log")));
     flags.addAll(List.of(more));
-    List<String> command = TODAY.command("agent-fleet", "io.registrar.example.fleet.Main", flags);
+    List<String> command = TODAY.command("agent-fleet", "io.registrar.server.fleet.Main", flags);
     try (Program fleet =
         new Program("fleet", Command.of(command).patience(Duration.ofMinutes(10)))) {
       int status = fleet.awaitExit();

@@ -1,7 +1,6 @@
 package io.registrar.log.internal.port;
 
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.Membership;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,12 +36,6 @@ public final class AddressBook {
    * longest ago. The book is larger only while more members than this are present.
    */
   public static final int MAX_LEARNED = 64;
-
-  /**
-   * Releases up to 1.6.0 reject a list of more than 64, and keep only what fits beside the
-   * addresses from their own flags, in the order of ids. A list of this length fits whole.
-   */
-  private static final int MAX_SENT = MAX_LEARNED - Membership.MOST - 1;
 
   private static final long NO_TIMESTAMP = 0;
 
@@ -176,7 +169,7 @@ public final class AddressBook {
     Map<MemberId, DatedAddress> ranked = new LinkedHashMap<>();
     known.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(ranks.mostNeededFirst()))
-        .limit(MAX_SENT)
+        .limit(MAX_LEARNED)
         .forEachOrdered(entry -> ranked.put(entry.getKey(), entry.getValue()));
     return ranked;
   }

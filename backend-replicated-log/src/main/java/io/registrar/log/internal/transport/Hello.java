@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param who the sender
  * @param addresses the addresses it knows, including its own
- * @param registry its registry's name; releases up to 1.8.0 send none
+ * @param registry its registry's name; a log without a registry sends none
  */
 record Hello(
     PeerIdentity who, Map<MemberId, InetSocketAddress> addresses, Optional<String> registry) {

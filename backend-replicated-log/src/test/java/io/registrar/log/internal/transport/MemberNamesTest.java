@@ -3,8 +3,8 @@ package io.registrar.log.internal.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.https.HttpsStub;
+import io.registrar.internal.PemReader;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.login.Pem;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +14,7 @@ class MemberNamesTest {
   void onlyAnExactDnsNameNamesAMember(@TempDir Path directory) throws Exception {
     String names = "email:member-2,DNS:Member-3,DNS:member-*,DNS:*,DNS:member-65536";
     try (HttpsStub holder = new HttpsStub(directory, names, "")) {
-      assertThat(MemberNames.of(Pem.certificates(holder.authority()).get(0)))
+      assertThat(MemberNames.of(new PemReader(holder.authority()).certificates().get(0)))
           .containsExactly(new MemberId(3));
     }
   }

@@ -26,19 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three instances of the last release are replaced by today's and then rolled back, one at a time
- * and the leader last, while keyed requests are repeated and records expire. {@code
- * -Dregistrar.release=COMMIT} takes an earlier release instead.
+ * and the leader last, while keyed requests are repeated and records expire.
  */
 @Tag("long")
 class JobUpgradeTest {
-  private static final Map<String, String> VERSIONS =
-      Map.of(
-          "3c81d95", "1.0.0", "f1aa403", "1.1.0", "d96520c", "1.2.0", "c8a2f76", "1.3.0", "eb6df49",
-          "1.4.0", "624ba06", "1.5.0", "e4617c8", "1.6.0", "e711e7f", "1.7.0", "6732dc1", "1.8.0",
-          "cd87239", "1.9.0");
-  private static final String COMMIT = System.getProperty("registrar.release", "cd87239");
-  private static final String OLD = VERSIONS.get(COMMIT);
-  private static final boolean FIRST = "1.0.0".equals(OLD);
+  private static final String COMMIT = "d7e5e62";
+  private static final String OLD = "1.10.0";
   private static final String NEW = "today";
   private static final String LOCKS = "registrar-lock";
   private static final List<String> NEW_KINDS =
@@ -60,7 +53,6 @@ class JobUpgradeTest {
 
   @BeforeAll
   static void buildTheRelease() throws Exception {
-    assertThat(VERSIONS).as("the commits that -Dregistrar.release takes").containsKey(COMMIT);
     String module = "integrations/spring-boot-example";
     oldJar =
         ReleaseCheckout.built(
@@ -111,12 +103,6 @@ class JobUpgradeTest {
         Map<String, JsonNode> left = stored(1);
         awaitExpiryUnder(OLD);
         traffic.finish();
-        if (FIRST) { // later releases write these kinds themselves
-          assertThat(left.keySet()).as("the kinds that 1.0.0 has kept").containsAll(newKinds);
-          for (int instance : INSTANCES) {
-            assertThat(stored(instance)).as("what only later releases write").isEqualTo(left);
-          }
-        }
         List<String> keys = client.keys();
         for (int i = 0; i < keys.size(); i++) {
           client.repeat(INSTANCES.get(i % INSTANCES.size()), keys.get(i));

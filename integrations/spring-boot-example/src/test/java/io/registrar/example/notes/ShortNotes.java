@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Adds records that soon expire, and a look at any kind, to the job service of either release. It
- * is named in {@code spring.main.sources}, and may use only what 1.0.0 has.
+ * is named in {@code spring.main.sources}, and may use only what the last release has.
  */
 @RestController
 public class ShortNotes {

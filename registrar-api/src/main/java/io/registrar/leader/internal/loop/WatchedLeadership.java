@@ -2,7 +2,6 @@ package io.registrar.leader.internal.loop;
 
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.leader.internal.state.OptionalMethod;
 import io.registrar.spi.Leadership;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,6 +29,6 @@ record WatchedLeadership(Leadership inner, ForeignCalls calls) implements Leader
 
   @Override
   public Optional<String> whyLost() {
-    return calls.make(CallSite.DIAGNOSIS, Duration.ZERO, () -> OptionalMethod.ask(inner::whyLost));
+    return calls.make(CallSite.DIAGNOSIS, Duration.ZERO, inner::whyLost);
   }
 }

@@ -57,7 +57,6 @@ public final class CurrentStorage {
   }
 
   /** Sets this master's address, before the storage is first opened. */
-  @SuppressWarnings("deprecation") // deprecated for embedders, because the elector does it here
   public void listensAt(String address) {
     placement = new Placement(placement.location(), placement.options().listeningAt(address));
     standing.report(StandingEvent.Step.ADDRESS_KNOWN);

@@ -66,7 +66,6 @@ public final class CurrentTerm {
       throws StorageException, RegistrarException, InterruptedException {
     Term now = running().orElseThrow(() -> new UnavailableException("this master does not lead"));
     TopPackage.access().behind(now.registrar()).requireMayMove();
-    @SuppressWarnings("deprecation") // deprecated for embedders, because the elector does it here
     RegistrarOptions there = from.placement().options().movedTo(place.backend());
     OpenStorage opened = OpenStorage.openTarget(target, there);
     return new PendingMove(target, opened).run(now, self, opened.moveHere(place, progress));

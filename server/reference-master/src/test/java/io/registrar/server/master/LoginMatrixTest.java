@@ -9,6 +9,7 @@ import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.fixture.tls.CertificateAuthority;
+import io.registrar.internal.PemReader;
 import io.registrar.login.Pem;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageCatalog;
@@ -147,7 +148,7 @@ class LoginMatrixTest {
     rules.readAgain();
 
     assertThat(rules.tls().orElseThrow().current().trust().getAcceptedIssuers())
-        .containsExactlyElementsOf(Pem.certificates(next));
+        .containsExactlyElementsOf(new PemReader(next).certificates());
   }
 
   private AccessRules embedded(String option, String value) {

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.cluster.ElectingServer.Kind;
 import io.registrar.fixture.net.FreePorts;
-import io.registrar.fixture.net.Requests;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
-import io.registrar.release.BuiltRelease;
-import io.registrar.release.Release;
 import io.registrar.server.fleet.ChildMaster;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.TcpProxy;
@@ -26,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +32,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reference masters with crash detection, on real servers: only a leader's death ends its lead. */
 class CrashFailoverTest {
-  private static final String MAIN = "io.registrar.example.master.Main";
   private static final String ON = "--crash_detection=127.0.0.1:0";
   private static final String WATCHES = "watching the leader at";
   private static final String DEPOSED = "the leader's port at";
@@ -49,10 +44,6 @@ class CrashFailoverTest {
   /** Several times what a deposal takes. */
   private static final Duration A_WHILE = Duration.ofMillis(1_500);
 
-  private static final Function<List<String>, Command> TODAY =
-      flags -> ChildMaster.command(flags, ChildMaster.SMALL_HEAP);
-
-  @TempDir private static Path built;
   @TempDir private Path work;
   private final Cluster<ChildMaster> masters = new Cluster<>(STARTS_WITHIN);
   private final Ports ports = new Ports();
@@ -137,41 +128,12 @@ class CrashFailoverTest {
     awaitWrite(standby, BEFORE_THE_LEASE);
   }
 
-  @Tag("long")
-  @ParameterizedTest
-  @EnumSource
-  void releaseOneTakesOverIsNeverDeposedAndKeepsTheRecord(Kind kind) throws Exception {
-    BuiltRelease release = BuiltRelease.of(Release.V1_0_0, built);
-    ChildMaster first = leader(kind, ON);
-    ChildMaster earlier =
-        start(flags -> Command.of(release.command("reference-master", MAIN, flags)));
-    earlier.await(" at http://");
-    ChildMaster watcher = watcher();
-
-    // The watcher deposes, whoever then wins. A handover leaves the lead with 1.0.0.
-    first.kill();
-    Deadline.after(BEFORE_THE_LEASE).await("one leads", () -> writes(earlier) || writes(watcher));
-    watcher.shutDown();
-    awaitWrite(earlier, BEFORE_THE_LEASE);
-
-    // The record names a port that refuses now.
-    ChildMaster later = start(TODAY, ON);
-    later.await(" at http://");
-    staysStandby(later);
-    assertThat(later.text()).doesNotContain(WATCHES);
-    assertThat(Requests.send("GET", url(earlier, "/records"), "").body())
-        .contains("\"registrar-crash-detection\":1");
-
-    earlier.shutDown();
-    awaitWrite(later, BEFORE_THE_LEASE);
-  }
-
   @Test
   @Tag("slow")
   void aPortInUseStopsTheStart() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String address = "127.0.0.1:" + taken.getLocalPort();
-      ChildMaster master = start(TODAY, "--registry=in_memory", "--crash_detection=" + address);
+      ChildMaster master = start("--registry=in_memory", "--crash_detection=" + address);
       assertThat(master.awaitExit()).isEqualTo(3);
       assertThat(master.text()).contains("--crash_detection", "listen at " + address);
     }
@@ -179,26 +141,27 @@ class CrashFailoverTest {
 
   private ChildMaster leader(Kind kind, String... flags) throws Exception {
     server = kind.start(Files.createDirectory(work.resolve("server")));
-    ChildMaster leader = start(TODAY, flags);
+    ChildMaster leader = start(flags);
     leader.await(ELECTED);
     awaitWrite(leader, STARTS_WITHIN);
     return leader;
   }
 
   private ChildMaster watcher() {
-    ChildMaster standby = start(TODAY, ON);
+    ChildMaster standby = start(ON);
     standby.await(WATCHES);
     return standby;
   }
 
-  private ChildMaster start(Function<List<String>, Command> version, String... more) {
+  private ChildMaster start(String... more) {
     int id = masters.members().size() + 1;
     List<String> flags = new ArrayList<>(server == null ? List.of() : server.flags());
     flags.addAll(List.of(more));
     flags.add("--port=" + ports.of(id));
     flags.add("--work_dir=" + work.resolve("master" + id));
     flags.add("--after_lost_lead=standby");
-    Command command = version.apply(flags).patience(Duration.ofMinutes(3));
+    Command command =
+        ChildMaster.command(flags, ChildMaster.SMALL_HEAP).patience(Duration.ofMinutes(3));
     return masters.start(id, () -> new ChildMaster(command));
   }
 

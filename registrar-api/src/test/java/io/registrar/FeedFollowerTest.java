@@ -1,9 +1,12 @@
 package io.registrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.internal.follow.FeedFollower;
+import io.registrar.internal.recovery.RegistrarSetup;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.RemoveAgent;
 import io.registrar.record.Agent;
@@ -16,7 +19,6 @@ import io.registrar.spi.RecordKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.awaitility.core.ConditionFactory;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A copy that is kept warm saves reading the registry, and is never believed against it. */
-class WarmRegistryTest {
+class FeedFollowerTest {
   private static final AgentInfo INFO = new AgentInfo("host-1", 5051, Map.of(), Map.of());
   private static final Principal ALICE = new Principal("alice");
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -32,7 +34,9 @@ class WarmRegistryTest {
       await().pollInterval(Duration.ofMillis(1)).atMost(PATIENCE);
 
   private final FollowedStorage storage = new FollowedStorage();
-  private WarmRegistry warm;
+  private final StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
+  private final RegistrarSetup setup = options("m2").setup();
+  private FeedFollower warm;
 
   @AfterEach
   void close() {
@@ -47,13 +51,13 @@ class WarmRegistryTest {
     try (Registrar first = Registrar.recover(storage, options("m1"))) {
       first.applyAndWait(new AdmitAgent("a1", INFO), ALICE);
       first.applyAndWait(new AdmitAgent("a2", INFO), ALICE);
-      warm = WarmRegistry.follow(storage, options("m2"));
+      warm = new FeedFollower(storage, setup, standing);
       awaitCopy(copy -> copy.count(Agent.TYPE) == 2);
       first.applyAndWait(new AdmitAgent("a3", INFO), ALICE);
       first.applyAndWait(new RemoveAgent("a1"), ALICE);
     }
     int before = storage.handedOut.get();
-    try (Registrar second = Registrar.recover(storage, options("m2"), warm)) {
+    try (Registrar second = takeOver()) {
       assertThat(storage.handedOut.get()).as("records read").isEqualTo(before);
       assertThat(second.registry().all(Agent.TYPE).map(Agent::id)).containsExactly("a2", "a3");
       second.applyAndWait(new AdmitAgent("a4", INFO), ALICE);
@@ -61,21 +65,20 @@ class WarmRegistryTest {
     try (Registrar third = Registrar.recover(storage, options("m3"))) {
       assertThat(third.registry().count(Agent.TYPE)).as("its digest was right").isEqualTo(3);
     }
-    assertThat(warm.latest()).as("it was closed").isEmpty();
   }
 
   @Test
   void divergentCopyIsDiscarded() throws Exception {
     try (Registrar first = Registrar.recover(storage, options("m1"))) {
-      warm = WarmRegistry.follow(storage, options("m2"));
+      warm = new FeedFollower(storage, setup, standing);
       awaitCopy(copy -> copy.version() > 0);
-      storage.distort(WarmRegistryTest::withAnotherHost);
+      storage.distort(FeedFollowerTest::withAnotherHost);
       first.applyAndWait(new AdmitAgent("a1", INFO), ALICE);
       assertThat(warm.read().get(Agent.TYPE, "a1")).contains(Agent.registered("a1", INFO));
-      assertThat(warm.latest().flatMap(copy -> copy.get(Agent.TYPE, "a1")).map(Agent::hostname))
+      assertThat(warm.followed().flatMap(copy -> copy.get(Agent.TYPE, "a1")).map(Agent::hostname))
           .isNotEqualTo(Optional.of("evil"));
     }
-    try (Registrar second = Registrar.recover(storage, options("m2"), warm)) {
+    try (Registrar second = takeOver()) {
       assertThat(second.registry().get(Agent.TYPE, "a1")).contains(Agent.registered("a1", INFO));
     }
   }
@@ -83,7 +86,7 @@ class WarmRegistryTest {
   @Test
   void laggingFollowerReloads() throws Exception {
     try (Registrar first = Registrar.recover(storage, options("m1"))) {
-      warm = WarmRegistry.follow(storage, options("m2"));
+      warm = new FeedFollower(storage, setup, standing);
       awaitCopy(copy -> copy.version() > 0);
       int before = storage.reads.get();
       storage.silence();
@@ -98,7 +101,7 @@ class WarmRegistryTest {
   void waiterLearnsThatTheRegistryMustNotBeLed() throws Exception {
     Registrar.recover(storage, options("m1")).close();
     storage.loseHeaders();
-    warm = WarmRegistry.follow(storage, options("m2"));
+    warm = new FeedFollower(storage, setup, standing);
     assertThat(warm.awaitCopy(PATIENCE)).isFalse();
   }
 
@@ -106,9 +109,9 @@ class WarmRegistryTest {
   @Test
   void followerLearnsThatTheRegistryHasMoved() throws Exception {
     Registrar first = Registrar.recover(storage, options("m1"));
-    warm = WarmRegistry.follow(storage, options("m2"));
+    warm = new FeedFollower(storage, setup, standing);
     assertThat(warm.awaitCopy(PATIENCE)).isTrue();
-    warm.requireStillHere();
+    assertThat(standing.get().move()).isEmpty();
     storage.loseHeaders();
     new RegistryMove(
             new ScriptedStorage(Capability.DURABLE),
@@ -116,20 +119,26 @@ class WarmRegistryTest {
             Progress.NONE,
             PATIENCE)
         .run(first);
-    Throwable told = SOON.until(() -> catchThrowable(warm::requireStillHere), Objects::nonNull);
-    assertThat(told).isInstanceOf(RecoveryException.class).hasMessageContaining("--registry=new");
+    assertThat(SOON.until(() -> standing.get().move(), Optional::isPresent).orElseThrow())
+        .hasMessageContaining("--registry=new");
   }
 
   @Test
   void waiterGetsTheCopy() throws Exception {
     Registrar.recover(storage, options("m1")).close();
-    warm = WarmRegistry.follow(storage, options("m2"));
+    warm = new FeedFollower(storage, setup, standing);
     assertThat(warm.awaitCopy(PATIENCE)).isTrue();
-    assertThat(warm.latest()).isPresent();
+    assertThat(warm.followed()).isPresent();
+  }
+
+  private Registrar takeOver() throws Exception {
+    try (FeedFollower taken = warm) {
+      return new Registrar(storage, setup, taken);
+    }
   }
 
   private void awaitCopy(Predicate<Registry> wished) {
-    SOON.until(warm::latest, copy -> copy.filter(wished).isPresent());
+    SOON.until(warm::followed, copy -> copy.filter(wished).isPresent());
   }
 
   private static Batch withAnotherHost(Batch batch) {
