@@ -804,7 +804,7 @@
                 <inherited>false</inherited>
                 <configuration>
                   <overview>${maven.multiModuleProjectDirectory}/registrar-api/src/main/javadoc/overview.html</overview>
-                  <excludePackageNames>*.internal:*.internal.*:io.registrar.cli:io.registrar.cli.*:io.registrar.login:io.registrar.tck.history:io.registrar.tck.network:io.registrar.tck.report</excludePackageNames>
+                  <excludePackageNames>*.internal:*.internal.*:io.registrar.cli:io.registrar.cli.*:io.registrar.tck.history:io.registrar.tck.network:io.registrar.tck.report</excludePackageNames>
                   <!-- The pages of uses would list hidden types. -->
                   <use>false</use>
                   <groups>

@@ -7,7 +7,7 @@
   </appender>
   <!-- A leader must not wait, with its lease, for a hung disk or a pipe that nobody reads. -->
   <appender name="QUEUED" class="ch.qos.logback.classic.AsyncAppender">
-    <filter class="io.registrar.example.master.ClientLogFilter"/>
+    <filter class="io.registrar.server.master.ClientLogFilter"/>
     <queueSize>8192</queueSize>
     <discardingThreshold>0</discardingThreshold>
     <neverBlock>true</neverBlock>

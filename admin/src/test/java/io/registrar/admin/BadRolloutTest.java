@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.internal.login.DrawnSecret;
 import io.registrar.leader.LeaderElector;
-import io.registrar.login.DrawnSecret;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.RecordType;
 import java.nio.file.Files;

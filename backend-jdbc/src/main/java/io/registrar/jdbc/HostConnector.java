@@ -1,6 +1,6 @@
 package io.registrar.jdbc;
 
-import io.registrar.disk.SavedText;
+import io.registrar.disk.internal.SavedText;
 import io.registrar.internal.Causes;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.ServerState;

@@ -1,6 +1,6 @@
 package io.registrar.zookeeper;
 
-import io.registrar.disk.SavedText;
+import io.registrar.disk.internal.SavedText;
 import io.registrar.internal.TurnedAway;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * [Internal, kept for compatibility] Applies the batches that another process commits. Thread-safe.
+ * [Internal] Applies the batches that another process commits. Thread-safe.
  *
  * @hidden
  */

@@ -19,9 +19,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * [Internal, kept for compatibility] Builds {@link Records} from a storage's stream. Hashing and
- * decoding are most of the time that a recovery takes, so other threads do them while the stream
- * continues.
+ * [Internal] Builds {@link Records} from a storage's stream. Hashing and decoding are most of the
+ * time that a recovery takes, so other threads do them while the stream continues.
  *
  * <p>Used by one thread.
  *

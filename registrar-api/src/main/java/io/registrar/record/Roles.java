@@ -1,8 +1,7 @@
 package io.registrar.record;
 
 /**
- * [Internal, kept for compatibility] Validates role names, as used for quotas and weights: paths
- * such as {@code eng/build}.
+ * [Internal] Validates role names, as used for quotas and weights: paths such as {@code eng/build}.
  *
  * @hidden
  */

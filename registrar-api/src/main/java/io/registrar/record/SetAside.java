@@ -4,9 +4,8 @@ import io.registrar.spi.RecordKey;
 import java.nio.charset.StandardCharsets;
 
 /**
- * [Internal, kept for compatibility] Quarantine for undecodable records that were declared
- * dispensable. They are preserved byte for byte under a kind that is never decoded, and appear in
- * {@code Registry.stored()}.
+ * [Internal] Quarantine for undecodable records that were declared dispensable. They are preserved
+ * byte for byte under a kind that is never decoded, and appear in {@code Registry.stored()}.
  *
  * @hidden
  */

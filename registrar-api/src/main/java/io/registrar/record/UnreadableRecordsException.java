@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * [Internal, kept for compatibility] Records of a known kind cannot be decoded. The message names
- * them.
+ * [Internal] Records of a known kind cannot be decoded. The message names them.
  *
  * @hidden
  */

@@ -1,5 +1,6 @@
 package io.registrar.spi;
 
+import io.registrar.spi.internal.PathText;
 import io.registrar.spi.internal.UseOtherOptionException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +63,10 @@ public final class StorageOption<T> {
     return of(name, placeholder, description, Function.identity());
   }
 
-  /** A file or directory, as {@link PathText} reads it. */
+  /**
+   * A file or directory, in which {@code ~}, {@code $HOME}, quotes and {@code file:} are
+   * understood.
+   */
   public static StorageOption<Path> path(String name, String description) {
     return of(name, "PATH", description, PathText::parse);
   }

@@ -3,6 +3,7 @@ package io.registrar.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.disk.internal.OwnerOnly;
+import io.registrar.disk.internal.PendingFile;
 import io.registrar.fixture.disk.WatchedDisk;
 import io.registrar.internal.SyncedFiles;
 import java.io.File;

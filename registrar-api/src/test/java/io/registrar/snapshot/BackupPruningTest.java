@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.disk.PendingFile;
+import io.registrar.disk.internal.PendingFile;
 import io.registrar.fixture.disk.WatchedDisk;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;

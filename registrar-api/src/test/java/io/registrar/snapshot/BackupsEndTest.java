@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.disk.PendingFile;
+import io.registrar.disk.internal.PendingFile;
 import io.registrar.internal.Daemons;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;

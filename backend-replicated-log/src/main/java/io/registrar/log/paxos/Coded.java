@@ -1,8 +1,8 @@
 package io.registrar.log.paxos;
 
 /**
- * [Internal, kept for compatibility] An enum constant that is stored or sent. Its code is part of
- * the format and is never changed or reused, even if the constant is renamed or reordered.
+ * [Internal] An enum constant that is stored or sent. Its code is part of the format and is never
+ * changed or reused, even if the constant is renamed or reordered.
  *
  * @hidden
  */

@@ -1,8 +1,8 @@
 package io.registrar.log.paxos;
 
 /**
- * [Internal, kept for compatibility] Protocol intervals in ticks. The runtime defines the tick
- * length, such as 100 ms; safety never depends on it.
+ * [Internal] Protocol intervals in ticks. The runtime defines the tick length, such as 100 ms;
+ * safety never depends on it.
  *
  * @param heartbeat the interval between heartbeats of the coordinator (Paxos leader)
  * @param lease the coordinator's lease duration, from when it sent the heartbeat

@@ -3,7 +3,7 @@ package io.registrar.cli.member;
 import io.registrar.cli.CannotRunException;
 import io.registrar.internal.Causes;
 import io.registrar.internal.MasterUrls;
-import io.registrar.login.MasterAccess;
+import io.registrar.internal.login.MasterAccess;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.registrar.internal.commit;
 
-import io.registrar.spi.Patience;
+import io.registrar.internal.Patience;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;

@@ -1,7 +1,7 @@
 package io.registrar.internal.outcome;
 
+import io.registrar.internal.Patience;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.spi.Patience;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.CapturedLog;
-import io.registrar.disk.PendingFile;
 import io.registrar.fixture.disk.AsOnWindows;
 import io.registrar.fixture.disk.WatchedDisk;
 import io.registrar.internal.SyncedFiles;

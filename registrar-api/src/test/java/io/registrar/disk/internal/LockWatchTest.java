@@ -2,7 +2,6 @@ package io.registrar.disk.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.disk.OwnerFile;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
-import io.registrar.disk.PendingFile;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;

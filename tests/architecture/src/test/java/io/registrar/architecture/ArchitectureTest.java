@@ -310,17 +310,14 @@ class ArchitectureTest {
               "..log.internal.storage..",
               "..log.internal.transport..");
 
-  /** {@code Patience} is a spin-wait whose package is promised. */
   @ArchTest
   static final ArchRule theInsideOfTheLogKnowsNoRegistry =
       noClasses()
           .that()
           .resideInAPackage("io.registrar.log.internal..")
           .should()
-          .dependOnClassesThat(
-              resideInAnyPackage(
-                      "io.registrar.log", "io.registrar.log.registry", "io.registrar.spi")
-                  .and(not(simpleName("Patience"))));
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.registrar.log", "io.registrar.log.registry", "io.registrar.spi");
 
   @ArchTest
   static final ArchRule theLogsStorageAndTransportAreIndependent =

@@ -1,8 +1,8 @@
 package io.registrar.admin.internal.access;
 
-import io.registrar.disk.SavedText;
+import io.registrar.disk.internal.SavedText;
 import io.registrar.internal.Role;
-import io.registrar.login.Login;
+import io.registrar.internal.login.Login;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

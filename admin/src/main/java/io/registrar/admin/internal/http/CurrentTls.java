@@ -2,7 +2,7 @@ package io.registrar.admin.internal.http;
 
 import io.registrar.admin.internal.access.TlsFiles;
 import io.registrar.internal.TlsMaterial;
-import io.registrar.login.Pem;
+import io.registrar.internal.login.Pem;
 import java.security.KeyStore;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.util.ssl.SslContextFactory;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.internal.Role;
-import io.registrar.login.DrawnSecret;
+import io.registrar.internal.login.DrawnSecret;
 import io.registrar.spi.OptionSpelling;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.registrar.log.internal.storage;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.disk.OwnerFile;
+import io.registrar.disk.internal.OwnerFile;
 import io.registrar.fixture.disk.WatchedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

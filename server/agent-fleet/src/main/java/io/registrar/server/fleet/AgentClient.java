@@ -1,7 +1,7 @@
 package io.registrar.server.fleet;
 
 import io.registrar.internal.MasterUrls;
-import io.registrar.login.MasterAccess;
+import io.registrar.internal.login.MasterAccess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

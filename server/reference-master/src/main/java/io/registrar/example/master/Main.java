@@ -1,9 +1,6 @@
 package io.registrar.example.master;
 
-/**
- * [Internal, kept for compatibility] The name by which units and scripts start {@code
- * reference-master}.
- */
+/** The name by which units and scripts start {@code reference-master}. */
 public final class Main {
   private Main() {}
 

@@ -10,7 +10,7 @@ import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.internal.PemReader;
-import io.registrar.login.Pem;
+import io.registrar.internal.login.Pem;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageCatalog;
 import java.io.IOException;

@@ -1,8 +1,5 @@
-package io.registrar.disk;
+package io.registrar.disk.internal;
 
-import io.registrar.disk.internal.Denials;
-import io.registrar.disk.internal.NamedFiles;
-import io.registrar.disk.internal.OwnerOnly;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -16,15 +13,13 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * [Internal, kept for compatibility] A file that is published atomically. It is written to a
- * temporary sibling ending in {@value #SUFFIX}, readable only by its owner, and renamed when
- * complete. A killed process leaves the temporary file behind, but never a partial target.
+ * A file that is published atomically. It is written to a temporary sibling ending in {@value
+ * #SUFFIX}, readable only by its owner, and renamed when complete. A killed process leaves the
+ * temporary file behind, but never a partial target.
  *
  * <p>Links are followed. A pipe, a device or {@code -} (standard output) is written to directly.
  *
  * <p>Used by one thread.
- *
- * @hidden
  */
 public final class PendingFile implements AutoCloseable {
   /** The suffix of incomplete files. */

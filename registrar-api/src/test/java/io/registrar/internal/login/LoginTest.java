@@ -1,4 +1,4 @@
-package io.registrar.login;
+package io.registrar.internal.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

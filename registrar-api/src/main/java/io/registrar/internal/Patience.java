@@ -1,20 +1,18 @@
-package io.registrar.spi;
+package io.registrar.internal;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * [Internal, kept for compatibility] An adaptive spin-wait for a thread that waits for another
- * thread's result. It spins before parking only if recent results came so quickly that a wake-up
- * would add noticeable latency. At most one thread spins, and none on a single processor. The
- * registrar uses this for callers that await an outcome. It is unrelated to {@code
- * ElectorBuilder.patience}, which bounds the time to regain a lease.
+ * An adaptive spin-wait for a thread that waits for another thread's result. It spins before
+ * parking only if recent results came so quickly that a wake-up would add noticeable latency. At
+ * most one thread spins, and none on a single processor. The registrar uses this for callers that
+ * await an outcome. It is unrelated to {@code ElectorBuilder.patience}, which bounds the time to
+ * regain a lease.
  *
  * <p>It gives 64 callers on a log of one 1.3 times the rate, and one caller on a log of three 1.1
  * times. One caller on a log of one loses a tenth. Thread-safe.
- *
- * @hidden
  */
 public final class Patience {
   /** The maximum spin time, in nanoseconds. */

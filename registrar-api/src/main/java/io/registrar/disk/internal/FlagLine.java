@@ -1,4 +1,4 @@
-package io.registrar.disk;
+package io.registrar.disk.internal;
 
 import java.io.File;
 import java.io.IOException;
@@ -9,12 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * [Internal, kept for compatibility] A {@code name=value} line of a flags file, as both the master
- * and the command read it.
+ * A {@code name=value} line of a flags file, as both the master and the command read it.
  *
  * @param text the line, without surrounding white space
  * @param origin its number and file, for messages
- * @hidden
  */
 public record FlagLine(String text, String origin) {
   private static final Pattern QUOTED = Pattern.compile("([\"'])(.*)\\1");

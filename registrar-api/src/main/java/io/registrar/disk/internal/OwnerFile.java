@@ -1,7 +1,5 @@
-package io.registrar.disk;
+package io.registrar.disk.internal;
 
-import io.registrar.disk.internal.FileErrors;
-import io.registrar.disk.internal.Presence;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,15 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * [Internal, kept for compatibility] A lock file that guards the files next to it and names its
- * holder. The lock is exclusive across all processes; the operating system releases it when the
- * process dies.
+ * A lock file that guards the files next to it and names its holder. The lock is exclusive across
+ * all processes; the operating system releases it when the process dies.
  *
  * <p>On POSIX, a process that closes any descriptor of a file loses its locks on it. Within a
  * process, a file that is held must therefore not even be opened: not by a second holder, whichever
  * class loader it comes from, and not to read it either.
- *
- * @hidden
  */
 public final class OwnerFile implements AutoCloseable {
   /**

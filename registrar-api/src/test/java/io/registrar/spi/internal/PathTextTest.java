@@ -1,4 +1,4 @@
-package io.registrar.spi;
+package io.registrar.spi.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.registrar.disk;
+package io.registrar.disk.internal;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,12 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * [Internal, kept for compatibility] Reads user-edited text files in UTF-8 or UTF-16, with or
- * without a byte-order mark.
- *
- * @hidden
- */
+/** Reads user-edited text files in UTF-8 or UTF-16, with or without a byte-order mark. */
 public final class SavedText {
   private static final String MARK = "\uFEFF";
 

@@ -1,4 +1,4 @@
-package io.registrar.login;
+package io.registrar.internal.login;
 
 import io.registrar.internal.Causes;
 import io.registrar.internal.PemReader;
@@ -13,7 +13,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** [Internal, kept for compatibility] Loads PEM files for the JDK's TLS classes. */
+/** Loads PEM files for the JDK's TLS classes. */
 public final class Pem {
   /** The password of the in-memory key stores. */
   public static final String PASSWORD = "";

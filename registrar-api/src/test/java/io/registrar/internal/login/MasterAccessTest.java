@@ -1,4 +1,4 @@
-package io.registrar.login;
+package io.registrar.internal.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;

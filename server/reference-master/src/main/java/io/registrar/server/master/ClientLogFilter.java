@@ -1,4 +1,4 @@
-package io.registrar.example.master;
+package io.registrar.server.master;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;

@@ -1,4 +1,4 @@
-package io.registrar.login;
+package io.registrar.internal.login;
 
 import io.registrar.internal.Sha256;
 import java.security.SecureRandom;
@@ -6,8 +6,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * [Internal, kept for compatibility] Random 256-bit secrets. They cannot be guessed, so storing a
- * fast hash is safe, and authentication stays cheap when twenty thousand agents reconnect at once.
+ * Random 256-bit secrets. They cannot be guessed, so storing a fast hash is safe, and
+ * authentication stays cheap when twenty thousand agents reconnect at once.
  */
 public final class DrawnSecret {
   /** The prefix of a stored hash. */

@@ -1,4 +1,4 @@
-package io.registrar.login;
+package io.registrar.internal.login;
 
 import java.io.IOException;
 import java.net.URI;
@@ -15,9 +15,9 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * [Internal, kept for compatibility] A client's credentials and TLS settings. A standby can
- * redirect to any address, so the secret is sent only to configured addresses and below their
- * paths, or to servers verified by the configured CA.
+ * A client's credentials and TLS settings. A standby can redirect to any address, so the secret is
+ * sent only to configured addresses and below their paths, or to servers verified by the configured
+ * CA.
  */
 public final class MasterAccess {
   private final Set<String> given;

@@ -1,6 +1,6 @@
-package io.registrar.login;
+package io.registrar.internal.login;
 
-import io.registrar.disk.SavedText;
+import io.registrar.disk.internal.SavedText;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * [Internal, kept for compatibility] A client's credentials, one {@code NAME SECRET} per line. In a
- * name, characters other than letters, digits and {@code .-_*} are percent-encoded. Messages and
- * {@code toString} never reveal a secret.
+ * A client's credentials, one {@code NAME SECRET} per line. In a name, characters other than
+ * letters, digits and {@code .-_*} are percent-encoded. Messages and {@code toString} never reveal
+ * a secret.
  */
 public final class Login {
   /** The variable in the environment that holds such a line. */

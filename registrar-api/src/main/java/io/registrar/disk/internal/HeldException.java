@@ -1,15 +1,10 @@
-package io.registrar.disk;
+package io.registrar.disk.internal;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * [Internal, kept for compatibility] An {@link OwnerFile} is held already, by another process or by
- * this one.
- *
- * @hidden
- */
+/** An {@link OwnerFile} is held already, by another process or by this one. */
 public final class HeldException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -1,4 +1,4 @@
-package io.registrar.spi;
+package io.registrar.spi.internal;
 
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -9,11 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * [Internal, kept for compatibility] Parses paths from command lines and configuration files that
- * no shell has expanded: {@code ~/data}, {@code $HOME/data}, {@code "/var/data"}, {@code
- * file:///var/data}.
- *
- * @hidden
+ * Parses paths from command lines and configuration files that no shell has expanded: {@code
+ * ~/data}, {@code $HOME/data}, {@code "/var/data"}, {@code file:///var/data}.
  */
 public final class PathText {
   private static final Pattern AT_HOME = Pattern.compile("(?:~|\\$HOME|\\$\\{HOME\\})(?:/+(.*))?");

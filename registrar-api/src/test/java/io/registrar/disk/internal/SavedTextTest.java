@@ -1,4 +1,4 @@
-package io.registrar.disk;
+package io.registrar.disk.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
