@@ -60,6 +60,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <checker-qual.version>3.55.1</checker-qual.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <curator.version>5.9.0</curator.version>
     <dropwizard.metrics.version>4.2.40</dropwizard.metrics.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -68,7 +69,9 @@
     <guice.version>7.0.0</guice.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <jackson.version>2.22.4</jackson.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <javalin.version>7.2.4</javalin.version>
     <jdbi.version>3.54.0</jdbi.version>
     <jetty.version>12.1.16</jetty.version>
@@ -234,6 +237,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -228,6 +228,7 @@
                 <relocation><pattern>jakarta.</pattern><shadedPattern>${shaded}.jakarta.</shadedPattern></relocation>
                 <relocation><pattern>kotlin.</pattern><shadedPattern>${shaded}.kotlin.</shadedPattern></relocation>
                 <relocation><pattern>org.HdrHistogram.</pattern><shadedPattern>${shaded}.org.HdrHistogram.</shadedPattern></relocation>
+                <relocation><pattern>org.apache.commons.io.</pattern><shadedPattern>${shaded}.org.apache.commons.io.</shadedPattern></relocation>
                 <relocation><pattern>org.eclipse.jetty.</pattern><shadedPattern>${shaded}.org.eclipse.jetty.</shadedPattern></relocation>
                 <relocation>
                   <pattern>org.iq80.leveldb.</pattern>

@@ -17,7 +17,6 @@
   <properties>
     <module.name>io.registrar.spring</module.name>
     <test.jvms>2</test.jvms>
-    <httpcore.version>5.4.4</httpcore.version>
   </properties>
 
   <dependencies>

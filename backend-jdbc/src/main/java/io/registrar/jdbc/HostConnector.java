@@ -10,6 +10,7 @@ import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -155,7 +156,7 @@ final class HostConnector {
               + "="
               + file
               + " cannot be read: "
-              + e.getClass().getSimpleName(),
+              + (e instanceof NoSuchFileException ? "there is no such file" : Causes.message(e)),
           "28000",
           e);
     }

@@ -74,7 +74,16 @@ class StartupErrorsTest {
         .satisfies(StartupErrorsTest::showsNoSecret);
     assertThatThrownBy(() -> TestDatabase.fresh().open(Map.of("jdbc_password_file", "/no/such")))
         .isInstanceOf(IncompatibleException.class)
-        .hasMessageContaining("--jdbc_password_file=/no/such");
+        .hasMessageContainingAll("--jdbc_password_file=/no/such", "no such file");
+  }
+
+  @Test
+  void aPasswordFileInACodePageOfWindows() throws Exception {
+    Path file = Files.write(directory.resolve("password"), (SECRET + "\u00fc").getBytes("Cp1252"));
+    assertThatThrownBy(() -> TestDatabase.fresh().open(Map.of("jdbc_password_file", "" + file)))
+        .isInstanceOf(IncompatibleException.class)
+        .hasMessageContainingAll(file.toString(), "save it as UTF-8")
+        .satisfies(StartupErrorsTest::showsNoSecret);
   }
 
   private static void showsNoSecret(Throwable thrown) {

@@ -1,8 +1,11 @@
 package io.registrar.shedlock;
 
+import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderElector;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -55,11 +58,10 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider, Auto
   public RegistrarLockProvider(LeaderElector elector) {
     LockCountdown countdown = new LockCountdown(System::nanoTime);
     desk = new LockDesk(elector, countdown, LockDesk.ANSWER_WITHIN);
-    UpkeepThread upkeep =
-        new UpkeepThread(
-            "registrar-locks", CHECK_EVERY, LOG, new LockUpkeep(elector, countdown, desk));
-    upkeep.start();
-    elector.ended().thenRun(upkeep::close);
+    ScheduledExecutorService upkeep = Daemons.scheduler("registrar-locks");
+    upkeep.scheduleWithFixedDelay(
+        new LockUpkeep(elector, countdown, desk), 0, CHECK_EVERY.toNanos(), TimeUnit.NANOSECONDS);
+    elector.ended().thenRun(upkeep::shutdown);
   }
 
   /**

@@ -1,41 +1,32 @@
 package io.registrar.disk.internal;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
-/** Reads user-edited text files in UTF-8 or UTF-16, with or without a byte-order mark. */
+/** Reads text that people have saved: UTF-8, or UTF-16 with a byte-order mark. */
 public final class SavedText {
-  private static final String MARK = "\uFEFF";
-
   private SavedText() {}
 
   /**
-   * Reads a file.
+   * The text of a file, without its byte-order mark.
    *
-   * @throws IOException if it cannot be read, or is in another encoding; says on which line
+   * @throws IOException if it cannot be read, or is in another encoding
    */
   public static String read(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    Charset charset = charsetOf(bytes);
-    CharsetDecoder decoder = charset.newDecoder();
-    CharBuffer text = CharBuffer.allocate(bytes.length + 1);
-    CoderResult result = decoder.decode(ByteBuffer.wrap(bytes), text, true);
-    text.flip();
-    if (result.isError()) {
-      long line = text.chars().filter(c -> c == '\n').count() + 1;
-      throw new IOException(
-          "line " + line + " of " + file + " is not in " + charset + "; save the file as UTF-8");
+    try {
+      return decode(Files.readAllBytes(file));
+    } catch (CharacterCodingException e) {
+      throw new IOException(file + " is not text in UTF-8; save it as UTF-8", e);
     }
-    String whole = text.toString();
-    return whole.startsWith(MARK) ? whole.substring(1) : whole;
   }
 
   /** The lines of {@link #read}. */
@@ -43,18 +34,24 @@ public final class SavedText {
     return read(file).lines().toList();
   }
 
-  /** Without a byte-order mark, assumes that the first character is a single-byte one. */
-  private static Charset charsetOf(byte[] bytes) {
-    if (bytes.length < 2) {
-      return StandardCharsets.UTF_8;
+  /**
+   * The text of these bytes, without its byte-order mark.
+   *
+   * @throws CharacterCodingException if they are in another encoding
+   */
+  public static String decode(byte[] bytes) throws IOException {
+    @SuppressWarnings("deprecation") // a host may have commons-io 2.11, which lacks the builder
+    var in =
+        new BOMInputStream(
+            new ByteArrayInputStream(bytes),
+            ByteOrderMark.UTF_8,
+            ByteOrderMark.UTF_16LE,
+            ByteOrderMark.UTF_16BE);
+    Charset charset = Charset.forName(Objects.requireNonNullElse(in.getBOMCharsetName(), "UTF-8"));
+    String text = charset.newDecoder().decode(ByteBuffer.wrap(in.readAllBytes())).toString();
+    if (text.indexOf(0) >= 0) { // UTF-16 without a mark, and UTF-32, would pass as such text
+      throw new CharacterCodingException();
     }
-    int first = bytes[0] & 0xff;
-    int second = bytes[1] & 0xff;
-    if (first == 0xff && second == 0xfe || first != 0 && second == 0) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return first == 0xfe && second == 0xff || first == 0 && second != 0
-        ? StandardCharsets.UTF_16BE
-        : StandardCharsets.UTF_8;
+    return text;
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -13,29 +12,49 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SavedTextTest {
+  private static final String TEXT = "port=1\r\nwork_dir=/b\u00fccher";
+
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void aTextIsReadHoweverItWasSaved(String charset) throws IOException {
-    for (String mark : new String[] {"", "\uFEFF"}) {
-      Path file = directory.resolve("text");
-      Files.write(file, (mark + "work_dir=/b\u00fccher\r\nport=1").getBytes(charset));
-      assertThat(SavedText.lines(file)).containsExactly("work_dir=/b\u00fccher", "port=1");
-    }
-    Path empty = Files.createFile(directory.resolve("empty"));
-    assertThat(SavedText.read(empty)).isEmpty();
+  @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
+  void aTextIsReadWithoutItsMark(String charset, boolean marked) throws IOException {
+    assertThat(SavedText.lines(saved(TEXT, charset, marked)))
+        .containsExactly("port=1", "work_dir=/b\u00fccher");
+    assertThat(SavedText.read(saved("", charset, marked))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "windows-1252, false",
+    "UTF-16LE, false",
+    "UTF-16BE, false",
+    "UTF-32LE, true",
+    "UTF-32BE, true"
+  })
+  void anotherEncodingIsRefused(String charset, boolean marked) throws IOException {
+    assertRefused(saved(TEXT, charset, marked));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-16LE", "UTF-16BE"})
+  void asciiWithoutItsMarkIsNotTakenForUtf8(String charset) throws IOException {
+    assertRefused(saved("port=1", charset, false));
   }
 
   @Test
-  void anotherEncodingIsRefusedWithItsLine() throws IOException {
-    Path file = directory.resolve("text");
-    Files.write(file, "a=1\nb=\u00fc\n".getBytes(StandardCharsets.ISO_8859_1));
+  void aTextThatEndsWithinACharacterIsRefused() throws IOException {
+    assertRefused(Files.write(directory.resolve("text"), new byte[] {'a', '=', (byte) 0xc3}));
+  }
+
+  private static void assertRefused(Path file) {
     assertThatThrownBy(() -> SavedText.read(file))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("line 2 of " + file)
-        .hasMessageContaining("as UTF-8");
-    Files.write(file, new byte[] {'a', '=', (byte) 0xc3});
-    assertThatThrownBy(() -> SavedText.read(file)).hasMessageContaining("line 1");
+        .hasMessageContainingAll(file.toString(), "save it as UTF-8");
+  }
+
+  private Path saved(String text, String charset, boolean marked) throws IOException {
+    return Files.write(
+        directory.resolve("text"), ((marked ? "\uFEFF" : "") + text).getBytes(charset));
   }
 }

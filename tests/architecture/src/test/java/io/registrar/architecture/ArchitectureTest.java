@@ -337,7 +337,7 @@ class ArchitectureTest {
   /**
    * They show that the public API is enough for an embedder, and for a backend's author. The
    * exceptions are for the starter, which supplies its listeners late, and turns writes away before
-   * the elector does.
+   * the elector does; and for threads that survive a failed task.
    */
   @ArchTest
   static final ArchRule examplesAndIntegrationsUseNoInternalType =
@@ -354,7 +354,11 @@ class ArchitectureTest {
           .dependOnClassesThat(
               resideInAPackage("io.registrar..internal..")
                   .and(resideOutsideOfPackage("io.registrar.spring.."))
-                  .and(not(simpleName("StarterHooks").or(simpleName("ListenerList")))));
+                  .and(
+                      not(
+                          simpleName("StarterHooks")
+                              .or(simpleName("ListenerList"))
+                              .or(simpleName("Daemons")))));
 
   @ArchTest
   static final ArchRule theStartersPartsDoNotKnowItsConfigurations =

@@ -95,7 +95,7 @@ class OldLibrariesTest {
             .dropWhile(line -> !line.startsWith("| every backend"))
             .takeWhile(line -> line.startsWith("|"))
             .flatMap(row -> Stream.of(row.split("\\|")[2].strip().split(", ")))
-            .filter(floor -> !floor.startsWith("SLF4J"));
+            .filter(floor -> !floor.matches("(SLF4J|commons-io) .*"));
     assertThat(table)
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(Library.values()).map(Library::floor).toList());

@@ -134,15 +134,16 @@ public final class JsonBody {
   }
 
   public Instant instant(String field) {
-    if (TimeText.lacksOffset(text(field))) {
-      throw RequestException.malformed(
-          "the offset is missing from the time in the field '"
-              + path
-              + field
-              + "': add Z for UTC, or one such as +01:00; got "
-              + JsonDocument.shown(required(field)));
+    if (time(field, "a time such as 2030-01-31T12:00:00Z", required(field), TimeText::parse)
+        instanceof Instant instant) {
+      return instant;
     }
-    return time(field, "a time such as 2030-01-31T12:00:00Z", required(field), TimeText::parse);
+    throw RequestException.malformed(
+        "the offset is missing from the time in the field '"
+            + path
+            + field
+            + "': add Z for UTC, or one such as +01:00; got "
+            + JsonDocument.shown(required(field)));
   }
 
   public Map<String, String> texts(String field) {

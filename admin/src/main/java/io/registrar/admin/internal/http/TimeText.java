@@ -1,39 +1,33 @@
 package io.registrar.admin.internal.http;
 
 import java.time.Instant;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.util.Locale;
 
 /** Reads a time in the spellings of ISO 8601 and RFC 3339 that {@code date} prints. */
 final class TimeText {
-  private static final String LOCAL =
-      "(?i)(?<day>\\d{4}-\\d\\d-\\d\\d)[T ](?<hour>\\d\\d)"
-          + "(?:(?<minute>:\\d\\d)(?<second>:\\d\\d(?:[.,]\\d+)?)?)?";
-  private static final Pattern WITHOUT_OFFSET = Pattern.compile(LOCAL);
-  private static final Pattern WITH_OFFSET =
-      Pattern.compile(LOCAL + " ?(?:Z|UTC|(?<hours>[+-]\\d\\d)(?::?(?<minutes>\\d\\d))?)");
+  private static final DateTimeFormatter SPELLINGS =
+      new DateTimeFormatterBuilder()
+          .parseCaseInsensitive()
+          .appendOptional(DateTimeFormatter.ISO_INSTANT) // it alone knows 24:00 and leap seconds
+          .appendPattern("[uuuu-MM-dd['T'][ ]HH[:mm[:ss")
+          .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+          .appendPattern("]][ ][XXXXX][XXXX][X][")
+          .appendOffset("+HH", "UTC")
+          .optionalEnd()
+          .parseDefaulting(ChronoField.MINUTE_OF_HOUR, 0)
+          .toFormatter(Locale.ROOT)
+          .withResolverStyle(ResolverStyle.STRICT);
 
   private TimeText() {}
 
-  static boolean lacksOffset(String text) {
-    return WITHOUT_OFFSET.matcher(text.strip()).matches();
-  }
-
-  /** Only respells the text, so that {@link Instant#parse} alone decides which times exist. */
-  static Instant parse(String text) {
-    Matcher time = WITH_OFFSET.matcher(text.strip());
-    if (!time.matches()) {
-      return Instant.parse(text);
-    }
-    return Instant.parse(
-        time.group("day")
-            + "T"
-            + time.group("hour")
-            + Objects.requireNonNullElse(time.group("minute"), ":00")
-            + Objects.requireNonNullElse(time.group("second"), ":00").replace(',', '.')
-            + Objects.requireNonNullElse(time.group("hours"), "+00")
-            + ":"
-            + Objects.requireNonNullElse(time.group("minutes"), "00"));
+  /** An {@link Instant}, or a {@link LocalDateTime} if the text has no offset. */
+  static TemporalAccessor parse(String text) {
+    return SPELLINGS.parseBest(text.strip().replace(',', '.'), Instant::from, LocalDateTime::from);
   }
 }

@@ -1,10 +1,9 @@
 package io.registrar.admin.internal.repair;
 
 import io.registrar.Refusal;
+import io.registrar.disk.internal.SavedText;
 import io.registrar.spi.RecordKey;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,10 +22,8 @@ final class SavedJson {
   /** The text in UTF-8, without a byte-order mark. */
   static byte[] inUtf8(byte[] saved) throws Refusal {
     try {
-      String text = charsetOf(saved).newDecoder().decode(ByteBuffer.wrap(saved)).toString();
-      return (text.startsWith("\uFEFF") ? text.substring(1) : text)
-          .getBytes(StandardCharsets.UTF_8);
-    } catch (CharacterCodingException e) {
+      return SavedText.decode(saved).getBytes(StandardCharsets.UTF_8);
+    } catch (IOException e) {
       throw new Refusal(Refusal.Cause.INVALID, "the value is not in UTF-8; save it as UTF-8");
     }
   }
@@ -59,18 +56,5 @@ final class SavedJson {
   static boolean isRecordLine(RecordKey key, byte[] json) {
     Matcher line = RECORD_LINE.matcher(new String(inOneLine(json), StandardCharsets.UTF_8));
     return line.matches() && line.group(1).equals(key.kind());
-  }
-
-  /** JSON begins with a character of ASCII, or with a byte-order mark. */
-  private static Charset charsetOf(byte[] saved) {
-    if (saved.length < 2) {
-      return StandardCharsets.UTF_8;
-    }
-    if (saved[0] == (byte) 0xff || saved[1] == 0) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return saved[0] == (byte) 0xfe || saved[0] == 0
-        ? StandardCharsets.UTF_16BE
-        : StandardCharsets.UTF_8;
   }
 }

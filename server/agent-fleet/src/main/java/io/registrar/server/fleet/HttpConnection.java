@@ -1,34 +1,41 @@
 package io.registrar.server.fleet;
 
 import io.registrar.internal.MasterUrls;
-import java.io.BufferedInputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
 
 /**
- * A persistent connection to a master, with the minimal HTTP/1.1 that an agent needs. The JDK's
- * client costs several times the processor time of the master that it talks to, and here both share
- * one machine.
+ * A persistent connection to a master. The JDK's client costs several times the processor time of
+ * the master that it talks to, and here both share one machine.
  *
  * <p>Used by one thread at a time, but closed by any. After an exception it is unusable.
  */
 final class HttpConnection implements AutoCloseable {
-  private static final int MAX_LINE_BYTES = 8_192;
   private static final int MAX_BODY_BYTES = 1 << 20;
+  private static final HttpRequestExecutor EXECUTOR = new HttpRequestExecutor();
+  private static final Http1Config LIMITS =
+      Http1Config.custom().setMaxLineLength(8_192).setMaxHeaderCount(100).build();
 
   private final Socket socket;
-  private final InputStream in;
+  private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(LIMITS);
   private final String host;
   private final String prefix;
   private volatile boolean reusable = true;
@@ -37,7 +44,7 @@ final class HttpConnection implements AutoCloseable {
     this.socket = socket;
     this.host = master.getAuthority();
     this.prefix = MasterUrls.at(master, "").getRawPath();
-    this.in = new BufferedInputStream(socket.getInputStream());
+    http.bind(socket);
   }
 
   /**
@@ -80,44 +87,25 @@ final class HttpConnection implements AutoCloseable {
   AgentClient.Answer.Status exchange(
       String method, String path, Optional<String> authorization, byte[] body) throws IOException {
     reusable = false; // until the response has been read
-    byte[] head =
-        (method
-                + " "
-                + prefix
-                + path
-                + " HTTP/1.1\r\nHost: "
-                + host
-                + "\r\n"
-                + authorization.map(header -> "Authorization: " + header + "\r\n").orElse("")
-                + "X-Registrar-Principal: agent-fleet\r\nContent-Type: application/json\r\n"
-                + "Content-Length: "
-                + body.length
-                + "\r\n\r\n")
-            .getBytes(StandardCharsets.US_ASCII);
-    byte[] request = new byte[head.length + body.length];
-    System.arraycopy(head, 0, request, 0, head.length);
-    System.arraycopy(body, 0, request, head.length, body.length);
-    socket.getOutputStream().write(request);
-    int code = status(line());
-    int length = -1;
-    boolean kept = true;
-    for (String header = line(); !header.isEmpty(); header = line()) {
-      String lower = header.toLowerCase(Locale.ROOT);
-      if (lower.startsWith("content-length:")) {
-        length = Integer.parseInt(lower.substring("content-length:".length()).strip());
-      } else if (lower.startsWith("connection:") && lower.contains("close")) {
-        kept = false;
-      }
+    var request = new BasicClassicHttpRequest(method, (HttpHost) null, prefix + path);
+    request.addHeader("Host", host);
+    authorization.ifPresent(header -> request.addHeader("Authorization", header));
+    request.addHeader("X-Registrar-Principal", "agent-fleet");
+    request.addHeader("Content-Type", "application/json");
+    request.addHeader("Content-Length", body.length);
+    request.setEntity(new ByteArrayEntity(body, null));
+    try {
+      var context = HttpCoreContext.create();
+      ClassicHttpResponse response = EXECUTOR.execute(request, http, context);
+      HttpEntity entity = response.getEntity();
+      byte[] answer = entity == null ? new byte[0] : entity.getContent().readNBytes(MAX_BODY_BYTES);
+      reusable =
+          answer.length < MAX_BODY_BYTES && EXECUTOR.keepAlive(request, response, http, context);
+      return new AgentClient.Answer.Status(
+          response.getCode(), new String(answer, StandardCharsets.UTF_8));
+    } catch (HttpException e) {
+      throw new IOException("not an HTTP response: " + e.getMessage(), e);
     }
-    if (length < 0 || length > MAX_BODY_BYTES) {
-      throw new IOException("the response length is unknown or too large: " + length);
-    }
-    byte[] answer = in.readNBytes(length);
-    if (answer.length < length) {
-      throw new EOFException("the response is truncated");
-    }
-    reusable = kept;
-    return new AgentClient.Answer.Status(code, new String(answer, StandardCharsets.UTF_8));
   }
 
   /** Whether the connection can carry another request. */
@@ -129,26 +117,5 @@ final class HttpConnection implements AutoCloseable {
   public void close() throws IOException {
     reusable = false;
     socket.close();
-  }
-
-  private static int status(String line) throws IOException {
-    String[] parts = line.split(" ", 3);
-    if (parts.length < 2 || !parts[0].startsWith("HTTP/1.") || !parts[1].matches("[1-5][0-9]{2}")) {
-      throw new IOException("not an HTTP response: '" + line + "'");
-    }
-    return Integer.parseInt(parts[1]);
-  }
-
-  private String line() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int octet = in.read(); octet != '\n'; octet = in.read()) {
-      if (octet < 0 || line.length() >= MAX_LINE_BYTES) {
-        throw new EOFException("the connection closed within the response headers");
-      }
-      if (octet != '\r') {
-        line.append((char) octet);
-      }
-    }
-    return line.toString();
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.spring.internal.forward;
 
+import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderElector;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.DurationText;
@@ -9,6 +10,8 @@ import io.registrar.spring.internal.RegistrarProperties;
 import io.registrar.watch.Watch;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,8 +35,7 @@ final class ReachMonitor implements AutoCloseable {
   private static final List<String> LEASES =
       List.of("jdbc_lease", "zk_session_timeout", "log_election_timeout");
 
-  private final RepeatedCheck thread =
-      new RepeatedCheck("registrar-forward-reach", FIRST_PERIOD, LOG, this::check);
+  private final ScheduledExecutorService thread = Daemons.scheduler("registrar-forward-reach");
   private final LeaderElector elector;
   private final Duration patience;
 
@@ -63,7 +65,7 @@ final class ReachMonitor implements AutoCloseable {
   }
 
   ReachMonitor start() {
-    thread.start();
+    thread.scheduleWithFixedDelay(this::check, 0, FIRST_PERIOD.toNanos(), TimeUnit.NANOSECONDS);
     return this;
   }
 
@@ -116,6 +118,6 @@ final class ReachMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.close();
+    thread.shutdownNow();
   }
 }

@@ -1,8 +1,11 @@
 package io.registrar.spring.internal.forward;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.UnavailableException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,8 +18,7 @@ final class SilenceMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SilenceMonitor.class);
   private static final Duration LOOK = Duration.ofMillis(200);
 
-  private final RepeatedCheck thread =
-      new RepeatedCheck("registrar-forward-watch", LOOK, LOG, this::look);
+  private final ScheduledExecutorService thread = Daemons.scheduler("registrar-forward-watch");
   private final LeaderConnections connections;
   private final LeaderAddress leader;
   private final Duration timeout;
@@ -28,7 +30,7 @@ final class SilenceMonitor implements AutoCloseable {
   }
 
   SilenceMonitor start() {
-    thread.start();
+    thread.scheduleWithFixedDelay(this::look, 0, LOOK.toNanos(), TimeUnit.NANOSECONDS);
     return this;
   }
 
@@ -63,6 +65,6 @@ final class SilenceMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.close();
+    thread.shutdownNow();
   }
 }

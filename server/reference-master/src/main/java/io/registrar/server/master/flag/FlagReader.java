@@ -33,8 +33,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * <p>Overridden values are not validated. A bare boolean flag means true, and choices ignore case.
  * The duration {@code 5m} is refused as ambiguous. In paths, {@code ~}, {@code $HOME} and quotes
  * are treated as in a shell, unless a directory with that literal name exists. The flags file may
- * be UTF-8 or UTF-16, with or without a byte-order mark. Empty variables and Kubernetes service
- * variables ({@code REGISTRAR_PORT=tcp://...}) are ignored unless they are valid for the flag.
+ * be UTF-8, or UTF-16 with a byte-order mark. Empty variables and Kubernetes service variables
+ * ({@code REGISTRAR_PORT=tcp://...}) are ignored unless they are valid for the flag.
  */
 public final class FlagReader {
   private static final String HELP = "--help";
