@@ -49,7 +49,7 @@ groups:
 
       - alert: RegistrarVotersUnconnected
         # A voter cannot tell a peer that is down from one that is cut off. If it misses more voters than are down, one
-        # of those is up. The voters that are up are counted by a gauge that earlier releases have too.
+        # of those is up.
         expr: (registrar_storage_log_unconnected_voters > 0)
           > (registrar_storage_log_ensemble_size - on (job) group_left ()
             count by (job) (registrar_storage_log_recovered == 1 unless on (job, instance) up == 0))
