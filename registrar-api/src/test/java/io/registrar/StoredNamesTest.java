@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.internal.witness.LastSeen;
 import io.registrar.internal.witness.WitnessFile;
-import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.AgentState;
 import io.registrar.record.Drain;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.Machine;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.ResourceProvider;
+import io.registrar.spi.Capability;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ class StoredNamesTest {
             .replace('\'', '"'));
     RegistrarOptions options =
         RegistrarOptions.leading(new MasterInfo("m", "h", "", "")).witness(witness).build();
-    assertThatThrownBy(() -> Registrar.recover(new InMemoryStorage(), options))
+    assertThatThrownBy(() -> Registrar.recover(new ScriptedStorage(Capability.DURABLE), options))
         .isInstanceOf(RecoveryException.class)
         .hasMessageContaining("format 2")
         .hasMessageContaining("start the newer program");

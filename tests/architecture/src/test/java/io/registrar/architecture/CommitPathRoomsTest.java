@@ -7,7 +7,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The commit path can be read alone, and keeps the shells that released jars link to. */
+/** The commit path can be read alone. */
 @AnalyzeClasses(
     packages = "io.registrar",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})

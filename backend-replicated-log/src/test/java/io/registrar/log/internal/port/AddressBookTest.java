@@ -94,7 +94,9 @@ class AddressBookTest {
     }
 
     assertThat(book.all()).hasSize(AddressBook.MAX_LEARNED).containsKey(new MemberId(1_199));
-    assertThat(book.mostNeeded().keySet()).hasSize(48).startsWith(present.toArray(MemberId[]::new));
+    assertThat(book.mostNeeded().keySet())
+        .hasSize(AddressBook.MAX_LEARNED)
+        .startsWith(present.toArray(MemberId[]::new));
     assertThat(book.announcements().keySet()).containsExactlyElementsOf(book.mostNeeded().keySet());
   }
 
