@@ -96,9 +96,10 @@ public final class RegistryEdit {
   }
 
   /**
-   * Inserts or replaces a record. Does nothing if the existing record is equal.
+   * Inserts or replaces a record. Does nothing if the existing record has the same bytes.
    *
-   * @throws Refusal if the value cannot be stored as it is
+   * @throws Refusal as {@code INVALID} if readers would not get all of the value, if the type that
+   *     is registered for its kind could not read it, or if it should expire but would not
    */
   public <V> void put(RecordType<V> type, V value) throws Refusal {
     draft.put(type, value);

@@ -115,7 +115,7 @@ class RequestKeyTest {
 
   @Test
   void theFirstAnswerAndEachRepeatGetWhatIsStored() {
-    Order order = new Order(Map.of("price", 9.99, "count", 2L), new byte[] {1});
+    Order order = new Order(Map.of("price", 9.99, "count", 2), new byte[] {1});
     Operation<Order> once = RequestKey.of("", "k", "").once(Order.class, edit -> order);
     for (int i = 0; i < 2; i++) {
       Order answer = registry.apply(once);

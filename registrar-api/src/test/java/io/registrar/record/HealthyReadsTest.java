@@ -2,8 +2,10 @@ package io.registrar.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
@@ -19,7 +21,8 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.CollectionDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.CollectionType;
-import io.registrar.internal.LostFields;
+import io.registrar.internal.Causes;
+import io.registrar.internal.LossyReadException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -64,6 +67,7 @@ class HealthyReadsTest {
   void numbersThatAnotherVersionOfJavaHasPrinted() {
     JsonCodec<Numbers> codec = JsonCodec.of(Numbers.class);
     assertThat(lost(codec, "{'f':2.2000001E10,'d':2.82879384806159008E17}")).isEmpty();
+    assertThat(lost(codec, "{'f':2.9E-44,'d':9.9E-324}")).isEmpty();
     Random random = new Random(1);
     for (int i = 0; i < 5_000; i++) {
       String f = NumberOutput.toString(random.nextFloat() * 1e12f, true);
@@ -80,6 +84,19 @@ class HealthyReadsTest {
     String stored = "{'at':'2020-01-01T10:00:00+02:00','n':0.5}";
     assertThat(lost(codec, stored)).containsExactly("n");
     assertThat(lost(JsonCodec.of(Annotated.class), stored)).isEmpty();
+  }
+
+  @Test
+  void aSetOfObjectsThatDifferedOnlyInWhatWasNotStored() {
+    record Seat(String row, @JsonIgnore int number) {}
+    record Seats(Set<Seat> seats) {}
+    JsonCodec<Seats> codec = JsonCodec.of(Seats.class);
+    assertThat(lost(codec, "{'seats':[{'row':'a'},{'row':'a'}]}")).isEmpty();
+    assertThat(lost(codec, "{'seats':[{'row':'a','new':1},{'row':'a','new':2}]}"))
+        .containsExactly("seats");
+    Seats twins = new Seats(Set.of(new Seat("a", 1), new Seat("a", 2)));
+    assertThatThrownBy(() -> Records.EMPTY.with(RecordType.of("seats", codec, any -> "a"), twins))
+        .hasMessageContaining("'seats' of Seats would not come back");
   }
 
   @Test
@@ -116,9 +133,14 @@ class HealthyReadsTest {
     assertThat(given).isNotEmpty().hasOnlyElementsOfType(CollectionDeserializer.class);
   }
 
-  private static Set<String> lost(JsonCodec<?> codec, String json) {
-    Set<String> lost = LostFields.begin();
-    codec.decode(json.replace('\'', '"').getBytes(UTF_8));
-    return lost;
+  /** The field that makes this JSON unreadable, if there is one. */
+  static Set<String> lost(JsonCodec<?> codec, String json) {
+    try {
+      codec.decode(json.replace('\'', '"').getBytes(UTF_8));
+      return Set.of();
+    } catch (IllegalArgumentException e) {
+      String why = Causes.find(e, LossyReadException.class).orElseThrow(() -> e).getMessage();
+      return Set.of(why.substring(why.indexOf('[') + 1, why.length() - 1));
+    }
   }
 }

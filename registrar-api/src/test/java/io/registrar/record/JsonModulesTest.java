@@ -92,9 +92,9 @@ class JsonModulesTest {
         RecordType.of("job", JsonCodec.of(Job.class).withModules(digits), Job::id);
     Records records = Records.EMPTY.with(type, new Job("a", 1));
     assertThatThrownBy(() -> records.with(type, new Job("a", 10)))
-        .hasMessageContaining("'retries' would come back as 9 instead of 10");
+        .hasMessageContaining("'retries' of Job would not come back");
     assertThatThrownBy(() -> records.with(type, new Job("a", null)))
-        .hasMessageContainingAll("as 3 instead of null", "@JsonInclude(ALWAYS)");
+        .hasMessageContainingAll("is null", "@JsonInclude(ALWAYS)");
   }
 
   private record Money(long cents) {}

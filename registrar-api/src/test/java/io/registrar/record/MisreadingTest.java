@@ -2,13 +2,12 @@ package io.registrar.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.registrar.CapturedLog;
-import io.registrar.internal.LostFields;
 import io.registrar.spi.StoredRecord;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -26,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A field whose type cannot hold what is stored is named, and no other is. */
+/** A field whose type cannot hold what is stored makes its record unreadable, and no other does. */
 class MisreadingTest {
   private static final JsonCodec<Fields> CODEC = JsonCodec.of(Fields.class);
 
@@ -88,14 +87,14 @@ class MisreadingTest {
       tries    | 'work':{'tries':0.5,'@type':'mail'} | 'work':{'tries':1,'cost':0.1,'@type':'mail'}
       to       | 'work':{'to':['a','a'],'@type':'mail'} | 'work':{'to':['a','b'],'@type':'mail'}
       """)
-  void onlyTheValueThatDoesNotFitIsNoted(String field, String lossy, String fitting) {
+  void onlyTheValueThatDoesNotFitIsRefused(String field, String lossy, String fitting) {
     assertThat(lost(lossy)).containsExactly(field);
     assertThat(lost(fitting)).isEmpty();
   }
 
   @Test
   @Tag("slow")
-  void whatATypeHasWrittenIsNeverNoted() {
+  void whatATypeHasWrittenIsNeverRefused() {
     Random random = new Random(1);
     for (int i = 0; i < 20_000; i++) {
       float f = Float.intBitsToFloat(random.nextInt());
@@ -117,7 +116,7 @@ class MisreadingTest {
   }
 
   @Test
-  void theRecordsLoadAsEverWithOneWarning() {
+  void suchRecordsDoNotLoad() {
     record Job(String id, int weight) {}
     RecordType<Job> type = RecordType.json("misread-job", Job.class, Job::id);
     List<StoredRecord> stored =
@@ -125,16 +124,11 @@ class MisreadingTest {
             new StoredRecord(type.key("j0"), json("'id':'j0','weight':1")),
             new StoredRecord(type.key("j1"), json("'id':'j1','weight':0.5")),
             new StoredRecord(type.key("j2"), json("'id':'j2','weight':0.5")));
-    try (var log = new CapturedLog(Misreading.class.getName())) {
-      assertThat(Records.load(stored, List.of(type)).all(type))
-          .extracting(Job::weight)
-          .containsExactly(1, 0, 0);
-      assertThat(log.lines())
-          .singleElement()
-          .asString()
-          .contains("misread-job/j1", "field weight")
-          .doesNotContain("0.5");
-    }
+    assertThatThrownBy(() -> Records.load(stored, List.of(type)))
+        .isInstanceOfSatisfying(
+            UnreadableRecordsException.class,
+            e -> assertThat(e.keys()).containsExactly(type.key("j1"), type.key("j2")))
+        .hasMessageContaining("[weight]");
   }
 
   @ParameterizedTest
@@ -163,8 +157,9 @@ class MisreadingTest {
             "'counters':[{'next_number':1}],'map':{'X':1}", false);
     losses.forEach(
         (fields, loses) -> {
-          Set<String> lost = LostFields.begin();
-          JsonCodec.of(Outer.class).decode(json(fields.replace("X", stored)));
+          Set<String> lost =
+              HealthyReadsTest.lost(
+                  JsonCodec.of(Outer.class), "{" + fields.replace("X", stored) + "}");
           assertThat(lost)
               .as(fields)
               .isEqualTo(loses ? Set.of("lastNumber (stored as " + stored + ")") : Set.of());
@@ -172,9 +167,7 @@ class MisreadingTest {
   }
 
   private static Set<String> lost(String fields) {
-    Set<String> lost = LostFields.begin();
-    CODEC.decode(json(fields));
-    return lost;
+    return HealthyReadsTest.lost(CODEC, "{" + fields + "}");
   }
 
   private static byte[] json(String fields) {

@@ -2,7 +2,7 @@ package io.registrar.record;
 
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.WRITE_ONLY;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
@@ -13,7 +13,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
-import io.registrar.CapturedLog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the checks of puts make of unusual classes whose {@code equals} compares only ids. */
+/** What a put makes of unusual classes whose {@code equals} compares only ids. */
 @SuppressWarnings({"NullAway", "UnusedVariable", "FieldCanBeStatic", "UnusedMethod"})
 class OddClassesTest {
   static class Entity {
@@ -157,50 +156,43 @@ class OddClassesTest {
 
   @Test
   void theRefusalOfAProxyNamesItsClass() {
-    RecordType<Shop> type = RecordType.json("shop", Shop.class, Shop::getId);
-
-    assertThatThrownBy(() -> Records.EMPTY.with(type, new ShopProxy()))
-        .hasMessageContainingAll("'id'", "it is a ShopProxy", "put a plain Shop");
+    assertRefused(Shop.class, new ShopProxy(), "ShopProxy", "as Shop");
   }
 
   @Test
-  void aSubclassWithDataIsRefusedHoweverItIsWritten() {
-    assertThat(puts(Entity.class, new Hidden())).containsExactly("refused");
-    assertThat(puts(Unwrapping.class, new Unwrapping())).containsExactly("refused");
-    assertThat(puts(Row.class, new LongerRow())).containsExactly("refused");
+  void aSubclassIsRefusedHoweverItIsWritten() {
+    assertRefused(Entity.class, new Hidden(), "Hidden", "@JsonTypeInfo");
+    assertRefused(Entity.class, new Equipped(), "Equipped");
+    assertRefused(Open.class, new Extension(), "Extension");
+    assertRefused(Route.class, new Express(), "Express");
+    assertRefused(Unwrapping.class, new Unwrapping(), "'part'", "More");
+    assertRefused(Row.class, new LongerRow(), "LongerRow");
     Throwing throwing = with(new Throwing(), it -> it.context = "set");
     throwing.part = new More();
-    assertThat(puts(Throwing.class, throwing)).containsExactly("refused");
+    assertRefused(Throwing.class, throwing, "'part'", "More");
   }
 
   @Test
-  void aSubclassThatLosesNoDataOrWasAlwaysStoredGetsAWarning() {
-    assertThat(puts(Entity.class, new Equipped())).containsExactly("stored", "subclass");
-    assertThat(puts(Open.class, new Extension())).containsExactly("stored", "subclass");
-    assertThat(puts(Route.class, new Express())).containsExactly("stored", "subclass");
+  void aFieldThatDoesNotComeBackIsRefusedOnceItHoldsData() {
+    assertThat(changes(Secret.class, new Secret(), new Secret())).isFalse();
+    assertRefused(Secret.class, with(new Secret(), it -> it.word = "w"), "'word'", "transient");
+    assertRefused(Filtering.class, with(new Filtering(), it -> it.tags.add("")), "'tags'");
+    assertRefused(Equipped.class, new Equipped(), "'lock'", "closed");
   }
 
   @Test
-  void aFieldThatDoesNotComeBackIsNamed() {
-    assertThat(puts(Secret.class, new Secret())).containsExactly("stored");
-    assertThat(puts(Secret.class, with(new Secret(), it -> it.word = "w")))
-        .containsExactly("stored", "field");
-    assertThat(puts(Filtering.class, with(new Filtering(), it -> it.tags.add(""))))
-        .containsExactly("stored", "field");
+  void anUpdateOfAnIterableIsStored() {
+    assertThat(changes(Route.class, new Route(), with(new Route(), it -> it.stops = List.of("b"))))
+        .isTrue();
   }
 
   @Test
-  void aDroppedUpdateOfAnIterableIsNamed() {
-    assertThat(puts(Route.class, new Route(), with(new Route(), it -> it.stops = List.of("b"))))
-        .containsExactly("stored", "unchanged", "dropped");
-  }
-
-  @Test
-  void cachesClocksAndCyclesGetNoWarning() {
+  void cachesClocksAndCyclesAreStored() {
     Caching caching = with(new Caching(), Caching::label);
-    assertThat(puts(Caching.class, caching, caching)).containsExactly("stored", "unchanged");
-    assertThat(puts(Flow.class, flow(40), flow(40))).containsExactly("stored", "unchanged");
-    assertThat(puts(Flow.class, flow(40), flow(41))).endsWith("unchanged", "dropped");
+    assertThat(changes(Caching.class, caching, with(new Caching(), it -> it.id = "b"))).isTrue();
+    Flow flow = flow(40);
+    assertThat(changes(Flow.class, flow, flow)).isFalse();
+    assertThat(changes(Flow.class, flow, flow(41))).isTrue();
   }
 
   /** Every task refers to every other, so a walk that visits objects again never ends. */
@@ -215,54 +207,20 @@ class OddClassesTest {
     return flow;
   }
 
-  @Test
-  void aSpentBudgetEndsTheWarningsButNotTheRefusal() {
-    RecordType<Entity> type = type(Entity.class);
-    try (CapturedLog log = new CapturedLog("io.registrar.record")) {
-      Entity large = with(new Entity(), it -> it.id = "x".repeat(15_000_000));
-      assertThat(outcome(type, Records.EMPTY, large)).isEqualTo("stored");
-      assertThat(outcome(type, Records.EMPTY, new Equipped())).isEqualTo("stored");
-      assertThat(outcome(type, Records.EMPTY, new More())).isEqualTo("refused");
-      assertThat(log.lines()).noneMatch(line -> line.contains(type.kind()));
-    }
-  }
-
   private static <V> V with(V value, Consumer<V> change) {
     change.accept(value);
     return value;
   }
 
-  private static <V> RecordType<V> type(Class<V> of) {
-    return RecordType.json("k" + UUID.randomUUID().toString().substring(0, 8), of, any -> "a");
+  private static <V> void assertRefused(Class<V> of, V value, String... words) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Records.EMPTY.with(RecordType.json("odd", of, any -> "a"), value))
+        .withMessageContainingAll(words);
   }
 
-  private static <V> String outcome(RecordType<V> type, Records before, V value) {
-    try {
-      return before.with(type, value) == before ? "unchanged" : "stored";
-    } catch (IllegalArgumentException e) {
-      assertThat(e).hasMessageContaining("without 'account'");
-      return "refused";
-    }
-  }
-
-  private static <V> List<String> puts(Class<V> of, V value) {
-    return puts(of, value, null);
-  }
-
-  /** The outcome of each put, and then each warning. */
-  private static <V> List<String> puts(Class<V> of, V first, V second) {
-    RecordType<V> type = type(of);
-    try (CapturedLog log = new CapturedLog("io.registrar.record")) {
-      List<String> seen = new ArrayList<>(List.of(outcome(type, Records.EMPTY, first)));
-      if (second != null) {
-        seen.add(outcome(type, Records.EMPTY.with(type, first), second));
-      }
-      for (String line : log.lines()) {
-        assertThat(line).startsWith("WARN").contains(type.kind());
-        seen.add(
-            line.contains("dropped") ? "dropped" : line.contains("back as") ? "subclass" : "field");
-      }
-      return seen;
-    }
+  private static <V> boolean changes(Class<V> of, V first, V second) {
+    RecordType<V> type = RecordType.json("odd", of, any -> "a");
+    Records before = Records.EMPTY.with(type, first);
+    return before.with(type, second) != before;
   }
 }

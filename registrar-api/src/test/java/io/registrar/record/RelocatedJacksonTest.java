@@ -2,14 +2,12 @@ package io.registrar.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.registrar.fixture.junit.Relocated;
-import io.registrar.internal.LostFields;
 import io.registrar.internal.witness.Unreadable;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Jackson's classes are told from the application's, whatever their packages are called. */
 @Tag("slow")
 class RelocatedJacksonTest {
-  record Counts(int count, Map<Integer, String> byNumber) {}
+  record Counts(int count) {}
 
   record Secret(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String text) {}
 
@@ -26,17 +24,17 @@ class RelocatedJacksonTest {
     @Override
     public Map<String, Object> get() {
       JsonCodec<Counts> counts = JsonCodec.of(Counts.class);
-      Set<String> lost = LostFields.begin();
-      counts.decode("{\"count\":0.5,\"byNumber\":{\"01\":\"a\"}}".getBytes(UTF_8));
+      RecordType<Secret> secrets = RecordType.json("secret", Secret.class, any -> "a");
       return Map.of(
-          "lost", new TreeSet<>(lost),
-          "cause", causeOfFailure(counts),
-          "trusted unread", JsonCodec.of(Secret.class).showsEqualityInBytes());
+          "lost", causeOfFailure(counts, "0.5"),
+          "cause", causeOfFailure(counts, "[]"),
+          "refusal",
+              catchThrowable(() -> Records.EMPTY.with(secrets, new Secret("s"))).getMessage());
     }
 
-    private static String causeOfFailure(JsonCodec<Counts> counts) {
+    private static String causeOfFailure(JsonCodec<Counts> counts, String count) {
       try {
-        return "read as " + counts.decode("{\"count\":[]}".getBytes(UTF_8));
+        return "read as " + counts.decode(("{\"count\":" + count + "}").getBytes(UTF_8));
       } catch (IllegalArgumentException e) {
         return Unreadable.causeOf(e);
       }
@@ -55,8 +53,8 @@ class RelocatedJacksonTest {
     Supplier<Map<String, Object>> program =
         new Relocated(patterns.split(" ")).create(Findings.class);
     assertThat(program.get())
-        .containsEntry("lost", Set.of("byNumber", "count"))
+        .containsEntry("lost", "its type cannot hold what is stored in [count]")
         .containsEntry("cause", "MismatchedInputException at the field count")
-        .containsEntry("trusted unread", false);
+        .hasEntrySatisfying("refusal", it -> assertThat(it).asString().contains("'text'"));
   }
 }

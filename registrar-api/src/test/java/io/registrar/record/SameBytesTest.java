@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.registrar.testing.TestRegistrar;
 import io.registrar.watch.Watch;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +47,7 @@ class SameBytesTest {
   }
 
   @Test
-  void aSetInAnotherOrderIsNoChangeButOtherTextOfTheSameLettersIs() {
+  void aSetWithoutAnOrderIsNoChangeButOtherTextOfTheSameLettersIs() {
     RecordType<Tags> type = RecordType.json("tags", Tags.class, Tags::id);
     Records records = Records.EMPTY.with(type, tags("ab", "c"));
     assertThat(records.with(type, tags("c", "ab"))).isSameAs(records);
@@ -56,14 +55,14 @@ class SameBytesTest {
   }
 
   private static Tags tags(String... tags) {
-    return new Tags("a", new LinkedHashSet<>(List.of(tags)));
+    return new Tags("a", Set.of(tags));
   }
 
   @Test
-  void aRecordsOwnEqualsDecidesWhatIsNoChange() {
+  void aRecordsOwnEqualsHidesNoChange() {
     RecordType<Name> type = RecordType.json("name", Name.class, Name::id);
     Records records = Records.EMPTY.with(type, new Name("a", "x")).with(type, new Name("b", "y"));
-    assertThat(records.with(type, new Name("b", "Y"))).isSameAs(records);
+    assertThat(records.with(type, new Name("b", "Y")).get(type, "b")).map(Name::text).contains("Y");
   }
 
   @Test

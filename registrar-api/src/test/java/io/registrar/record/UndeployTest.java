@@ -52,7 +52,7 @@ class UndeployTest {
     @SuppressWarnings("JavaUtilDate")
     public void run() {
       putTwice(Dated.class, new Dated(new Date(0), List.of(new Shared(new Date(0)))));
-      putTwice(Dated.class, new Dated(new Timestamp(0), List.of()));
+      putTwice(Timestamp.class, new Timestamp(0));
       putTwice(Date.class, new Date(0));
     }
 

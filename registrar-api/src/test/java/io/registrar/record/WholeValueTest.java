@@ -2,212 +2,159 @@ package io.registrar.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.type.TypeFactory;
-import io.registrar.CapturedLog;
-import io.registrar.fixture.junit.Search;
 import io.registrar.fixture.junit.ThisRun;
-import io.registrar.record.EqualsTypes.Closed;
-import io.registrar.record.EqualsTypes.WithClosed;
-import java.lang.reflect.Array;
-import java.lang.reflect.Field;
+import io.registrar.record.GeneratedClasses.Shape;
+import io.registrar.spi.StoredRecord;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * After an acknowledged put, readers get all that was put, or the log has said what they do not
- * get; and it says nothing otherwise. The oracle compares fields, and calls no {@code equals}.
+ * After an acknowledged put, the next leader's readers get all that was put, and a value that JSON
+ * can hold is not refused. Each seed draws classes and puts several values. The next leader is
+ * another process, in another time zone and working directory.
  */
+@Tag("slow")
 class WholeValueTest {
   private static final long FIRST_SEED = ThisRun.seed(1);
-  private static final int SEEDS = ThisRun.cases(400, 4_000);
+  private static final int SEEDS = ThisRun.cases(150, 1_500);
+  private static final int PUTS = 8;
 
-  private final Map<String, Integer> outcomes = new TreeMap<>();
-  private Random random;
+  private record Acknowledged(String type, byte[] bytes, Observed put) implements Serializable {}
 
-  /** The last bean of each type and id in the value that is being drawn, to share it. */
-  private final Map<String, Object> drawn = new HashMap<>();
-
-  /** Of the parts drawn, one in so many differs from the usual; 0 for none. */
-  private int rarity;
-
-  /** Whether a part may be one that does not read back. */
-  private boolean lossy;
-
-  /** A class without {@code equals} is refused if one of its sets comes back in another order. */
-  private boolean comparedByJson;
+  @TempDir private Path directory;
+  private final Set<Object> unordered = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final ArrayList<Acknowledged> acknowledged = new ArrayList<>();
+  private int refused;
 
   @Test
-  @Search
-  void readersGetAllThatWasPutOrTheLogHasSaidSo() throws ReflectiveOperationException {
+  void theNextLeaderGetsAllThatWasPut() throws Exception {
+    Map<GeneratedClasses, Shape> tops = new LinkedHashMap<>();
+    StringBuilder source = new StringBuilder();
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-      random = new Random(new SplittableRandom(seed).nextLong());
-      try (CapturedLog log = new CapturedLog("io.registrar.record")) {
-        check("seed-" + seed, EqualsTypes.TOPS.get(random.nextInt(EqualsTypes.TOPS.size())), log);
+      GeneratedClasses classes = new GeneratedClasses(seed, unordered);
+      tops.put(classes, classes.top());
+      source.append(classes.source);
+    }
+    try (URLClassLoader loader = compile(source)) {
+      for (var top : tops.entrySet()) {
+        top.getKey().loader = loader;
+        putSeveral(top.getKey(), top.getValue(), top.getKey().load(top.getValue().type()));
       }
     }
-
-    assertThat(outcomes).containsOnlyKeys("whole", "warned", "refused");
-    assertThat(EqualsTypes.CALLS).hasValue(0);
+    assertThat(refused).as("refusals").isBetween(SEEDS / 4, acknowledged.size() / 2);
+    assertThat(lostByTheNextLeader()).isEmpty();
   }
 
-  private <V> void check(String kind, Class<V> of, CapturedLog log)
-      throws ReflectiveOperationException {
-    RecordType<V> type = RecordType.json(kind, of, any -> "a");
+  private <V> void putSeveral(GeneratedClasses classes, Shape shape, Class<V> of) throws Exception {
+    RecordType<V> type = RecordType.json("any", of, any -> "a");
     Records records = Records.EMPTY;
-    comparedByJson = of.getSuperclass() == EqualsTypes.Box.class;
-    lossy = false;
-    if (random.nextInt(3) > 0) {
-      rarity = random.nextInt(2) * 8;
-      records = records.with(type, of.cast(draw(TypeFactory.defaultInstance().constructType(of))));
-      if (random.nextBoolean()) { // a failover
-        type = RecordType.json(kind, of, any -> "a");
+    for (int i = 0; i < PUTS; i++) {
+      classes.mayLose = i % 2 == 1;
+      classes.lossy = false;
+      V value = of.cast(shape.values().call());
+      if (classes.below(3) == 0) {
         records = Records.load(records.stored().toList(), List.of(type));
       }
+      try {
+        records = records.with(type, value);
+      } catch (IllegalArgumentException refusal) {
+        assertThat(classes.lossy)
+            .as("%s is refused: %s%n%s", of, refusal.getMessage(), classes.source)
+            .isTrue();
+        assertThat(refusal.getMessage()).as("%s", of).contains("the field '");
+        refused++;
+        continue;
+      }
+      byte[] bytes = records.bytes(type.key("a")).orElseThrow();
+      acknowledged.add(new Acknowledged(of.getName(), bytes, Observed.of(value, unordered)));
+      assertThat(records.with(type, value)).as("a repeated put of a %s", of).isSameAs(records);
+      Records.EMPTY.with(type, records.get(type, "a").orElseThrow()); // what is read can be put
     }
-    lossy = random.nextBoolean();
-    rarity = 2 << random.nextInt(4);
-    V value = of.cast(draw(TypeFactory.defaultInstance().constructType(of)));
-    String put = describe(value);
-    boolean isNew = records.count(kind) == 0;
+  }
 
+  private URLClassLoader compile(CharSequence classes) throws IOException {
+    Path file = directory.resolve("Generated.java");
+    Files.writeString(
+        file,
+        "import com.fasterxml.jackson.annotation.*; import java.util.*; public class Generated {\n"
+            + classes
+            + "}");
+    String classPath = System.getProperty("java.class.path");
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", "-cp", classPath, file.toString()))
+        .isZero();
+    return new URLClassLoader(new URL[] {directory.toUri().toURL()}, getClass().getClassLoader());
+  }
+
+  private List<String> lostByTheNextLeader() throws IOException, InterruptedException {
+    try (var out =
+        new ObjectOutputStream(
+            new BufferedOutputStream(Files.newOutputStream(directory.resolve("stored"))))) {
+      out.writeObject(acknowledged);
+    }
+    Path output = directory.resolve("output");
+    Process next =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Duser.timezone=Pacific/Chatham",
+                "-cp",
+                System.getProperty("java.class.path") + File.pathSeparator + directory,
+                NextLeader.class.getName())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
     try {
-      records = records.with(type, value);
-    } catch (IllegalArgumentException refusal) {
-      assertThat(lossy).as("%s: %s", kind, refusal).isTrue();
-      outcomes.merge("refused", 1, Integer::sum);
-      return;
+      assertThat(next.waitFor()).as(Files.readString(output)).isZero();
+    } finally {
+      next.destroyForcibly();
     }
-
-    boolean whole = describe(records.get(type, "a").orElseThrow()).equals(put);
-    List<String> warnings = log.lines().stream().filter(it -> it.startsWith("WARN")).toList();
-    outcomes.merge(whole ? "whole" : "warned", 1, Integer::sum);
-    assertThat(warnings.isEmpty()).as("%s: %s, with %s", kind, put, warnings).isEqualTo(whole);
-    assertThat(warnings).allMatch(it -> it.contains(kind) && !it.contains("secret"));
-    if (isNew) { // a subclass whose own field holds a value is never acknowledged without it
-      assertThat(describe(records.get(type, "a").orElseThrow()).contains("account=secret"))
-          .as("%s: %s", kind, put)
-          .isEqualTo(put.contains("account=secret"));
-    }
-    if (of == Closed.class || of == WithClosed.class) {
-      assertThat(whole).as("%s is stored at every leader", kind).isTrue();
-    }
+    return Files.readAllLines(directory.resolve("lost"));
   }
 
-  private boolean rarely() {
-    return rarity > 0 && random.nextInt(rarity) == 0;
-  }
-
-  private Object draw(JavaType type) throws ReflectiveOperationException {
-    drawn.clear();
-    return draw(type, "a");
-  }
-
-  private Object draw(JavaType type, String id) throws ReflectiveOperationException {
-    Class<?> raw = type.getRawClass();
-    if (raw == String.class) {
-      return id;
-    } else if (raw == int.class) {
-      return rarely() ? 21 : 12; // the same bytes in another order
-    } else if (raw == Optional.class) {
-      return Optional.of(draw(type.containedType(0), "a"));
-    } else if (raw == Map.class) {
-      return Map.of("secret", draw(type.getContentType(), "a"));
-    } else if (type.isContainerType()) {
-      return several(type);
-    } else if (raw.isRecord()) {
-      List<Object> parts = new ArrayList<>();
-      for (var component : raw.getRecordComponents()) {
-        parts.add(
-            draw(TypeFactory.defaultInstance().constructType(component.getGenericType()), id));
+  static final class NextLeader {
+    public static void main(String[] unused) throws Exception {
+      List<String> lost = new ArrayList<>();
+      Map<String, RecordType<?>> types = new HashMap<>();
+      try (var in =
+          new ObjectInputStream(new BufferedInputStream(Files.newInputStream(Path.of("stored"))))) {
+        for (Object one : (List<?>) in.readObject()) {
+          Acknowledged put = (Acknowledged) one;
+          Class<?> of = Class.forName(put.type);
+          RecordType<?> type =
+              types.computeIfAbsent(put.type, any -> RecordType.json("any", of, value -> "a"));
+          Records records =
+              Records.load(List.of(new StoredRecord(type.key("a"), put.bytes)), List.of(type));
+          Observed read = Observed.of(records.get(type, "a").orElseThrow(), Set.of());
+          if (!put.put.isAllIn(read)) {
+            lost.add(put.put + " is read as " + read);
+          }
+        }
       }
-      return raw.getDeclaredConstructors()[0].newInstance(parts.toArray());
+      Files.write(Path.of("lost"), lost);
     }
-    Object shared = drawn.get(type + id);
-    Object bean = shared != null && random.nextBoolean() ? shared : bean(type, id);
-    drawn.put(type + id, bean);
-    return bean;
-  }
-
-  private Object several(JavaType type) throws ReflectiveOperationException {
-    List<Object> all =
-        new ArrayList<>(
-            List.of(draw(type.getContentType(), "a"), draw(type.getContentType(), "b")));
-    if (type.hasRawClass(Set.class) && comparedByJson) {
-      all.remove(1);
-    } else if (type.hasRawClass(Set.class) ? random.nextBoolean() : rarely()) {
-      Collections.reverse(all);
-    }
-    if (type.isArrayType()) {
-      return all.toArray((Object[]) Array.newInstance(type.getContentType().getRawClass(), 0));
-    }
-    return type.hasRawClass(Set.class) ? new LinkedHashSet<>(all) : all;
-  }
-
-  private Object bean(JavaType type, String id) throws ReflectiveOperationException {
-    Class<?> actual = type.getRawClass();
-    List<Class<?>> subclasses = EqualsTypes.SUBCLASSES.get(actual);
-    if (subclasses != null && (lossy || actual == EqualsTypes.Typed.class) && rarely()) {
-      actual = subclasses.get(random.nextInt(2));
-    }
-    Object bean = actual.getDeclaredConstructor().newInstance();
-    for (Field field : fields(actual)) {
-      if (field.getName().equals("locked")) {
-        field.set(bean, lossy && rarely());
-      } else if (field.getName().equals("account")) {
-        field.set(bean, random.nextBoolean() ? "secret" : null);
-      } else {
-        var bindings = type.findSuperType(field.getDeclaringClass()).getBindings();
-        field.set(
-            bean,
-            draw(
-                TypeFactory.defaultInstance().resolveMemberType(field.getGenericType(), bindings),
-                id));
-      }
-    }
-    return bean;
-  }
-
-  private static List<Field> fields(Class<?> type) {
-    return Stream.<Class<?>>iterate(
-            type, it -> !it.getName().startsWith("java."), Class::getSuperclass)
-        .flatMap(it -> Stream.of(it.getDeclaredFields()))
-        .filter(field -> !field.isSynthetic() && field.trySetAccessible())
-        .toList();
-  }
-
-  private static String describe(@Nullable Object value) throws IllegalAccessException {
-    List<String> parts = new ArrayList<>();
-    if (value instanceof Optional<?> some) {
-      return describe(some.orElse(null));
-    } else if (value instanceof Map<?, ?> map) {
-      return describe(List.copyOf(map.values()));
-    } else if (value instanceof Object[] array) {
-      return describe(List.of(array));
-    } else if (value instanceof Collection<?> all) {
-      for (Object one : all) {
-        parts.add(describe(one));
-      }
-      return (value instanceof Set ? parts.stream().sorted().toList() : parts).toString();
-    } else if (value == null || value.getClass().getName().startsWith("java.")) {
-      return String.valueOf(value);
-    }
-    for (Field field : fields(value.getClass())) {
-      parts.add(field.getName() + "=" + describe(field.get(value)));
-    }
-    return value.getClass().getSimpleName() + parts;
   }
 }

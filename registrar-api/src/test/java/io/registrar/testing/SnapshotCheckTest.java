@@ -94,8 +94,8 @@ class SnapshotCheckTest {
       SnapshotFile.save(newer.registrar().snapshot(), file, Progress.NONE);
     }
     SnapshotCheck check = SnapshotCheck.of(file, RecordType.json("job", Narrow.class, Narrow::id));
-    assertThat(check.unreadable()).isEmpty();
     assertThat(check.misread())
+        .isEqualTo(check.unreadable())
         .isEqualTo(Map.of(wide.key("j1"), "its type cannot hold what is stored in [weight]"));
     assertThat(SnapshotCheck.of(file, wide).misread()).isEmpty();
   }

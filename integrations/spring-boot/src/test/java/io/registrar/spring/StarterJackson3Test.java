@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
@@ -14,10 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.annotation.JsonSerialize;
 
@@ -28,28 +27,38 @@ class StarterJackson3Test {
   @JsonNaming(SnakeCaseStrategy.class)
   record Wallet(long lastNumber, List<Card> cards) {}
 
-  @JsonNaming
-  @com.fasterxml.jackson.databind.annotation.JsonNaming
-  record WithBoth(long lastNumber) {}
+  static final class Masking extends ValueSerializer<String> {
+    @Override
+    public void serialize(String number, JsonGenerator json, SerializationContext context) {
+      json.writeString("****");
+    }
+  }
+
+  record Masked(@JsonSerialize(using = Masking.class) String number) {}
+
+  record WithBoth(
+      @JsonSerialize(using = Masking.class) @com.fasterxml.jackson.databind.annotation.JsonSerialize
+          String number) {}
 
   record Event(String id, JsonNode payload) {}
 
   @Test
-  void anIgnoredAnnotationIsLoggedOnceAndChangesNothing() {
-    var log = new ListAppender<ILoggingEvent>();
-    Logger logger = (Logger) LoggerFactory.getLogger("io.registrar.record");
-    log.start();
-    logger.addAppender(log);
-    JsonCodec.of(Wallet.class);
-    JsonCodec.of(WithBoth.class);
-    assertThat(JsonCodec.of(Wallet.class).encode(new Wallet(1, List.of()), null))
+  void aNamingStrategyChangesNothing() {
+    assertThat(JsonCodec.of(Wallet.class).encode(new Wallet(1, List.of(new Card("4"))), null))
         .asString(UTF_8)
-        .contains("lastNumber");
-    logger.detachAppender(log);
-    assertThat(log.list.toString())
-        .containsOnlyOnce("@JsonNaming in " + Wallet.class.getName())
-        .containsOnlyOnce("@JsonSerialize in " + Card.class.getName())
-        .doesNotContain("WithBoth");
+        .isEqualTo("{\"lastNumber\":1,\"cards\":[{\"number\":\"4\"}]}");
+  }
+
+  @Test
+  void whatJackson3WouldMaskIsReadButNotStoredInPlainUnasked() {
+    RecordType<Masked> masked = RecordType.json("card", Masked.class, any -> "a");
+    assertThatThrownBy(() -> Records.EMPTY.with(masked, new Masked("4111")))
+        .hasMessageContainingAll("'number'", "Jackson 2's @JsonSerialize")
+        .hasMessageNotContaining("4111");
+
+    RecordType<WithBoth> both = RecordType.json("card", WithBoth.class, any -> "a");
+    assertThat(Records.EMPTY.with(both, new WithBoth("4111")).get(masked, "a"))
+        .contains(new Masked("4111"));
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import io.registrar.Ages;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.audit.AuditRing;
 import io.registrar.internal.edit.MoveCommit;
+import io.registrar.internal.edit.RegisteredTypes;
 import io.registrar.internal.edit.Tokens;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.recovery.Recovered;
@@ -24,6 +25,7 @@ final class CommittedState {
   private final Header unknownHeaderFields;
   private final long tokenOffset;
   private final SizeRule sizeRule;
+  private final RegisteredTypes types;
   private volatile RegistryHeader header;
   private Registry registry;
   private AuditRing ring;
@@ -35,6 +37,7 @@ final class CommittedState {
       Ages ages,
       SizeRule sizeRule) {
     this.sizeRule = sizeRule;
+    types = new RegisteredTypes(options.types());
     limits = storage.limits();
     preferredSize = storage.usualBatch();
     unknownHeaderFields = recovered.unknownFields();
@@ -61,7 +64,8 @@ final class CommittedState {
   /** An empty batch on top of this state. */
   PendingBatch newBatch() {
     Tokens tokens = new Tokens(registry.version() + tokenOffset, 0);
-    return new PendingBatch(registry.records(), ring, tokens, limits, preferredSize, sizeRule);
+    return new PendingBatch(
+        registry.records(), types, ring, tokens, limits, preferredSize, sizeRule);
   }
 
   /** What the storage has to write for a batch. */

@@ -8,7 +8,7 @@ import io.registrar.spi.StoredRecord;
 import java.util.Iterator;
 import java.util.Optional;
 
-/** A snapshot of a registry held in memory. Released commands link to it under this name. */
+/** A snapshot of a registry held in memory. */
 public final class InMemorySnapshot extends AbstractSnapshot {
   private final Iterator<StoredRecord> records;
 

@@ -6,6 +6,7 @@ import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.MoveCommit;
+import io.registrar.internal.edit.RegisteredTypes;
 import io.registrar.internal.edit.SoleOperation;
 import io.registrar.internal.edit.Tokens;
 import io.registrar.record.Records;
@@ -38,6 +39,7 @@ final class PendingBatch {
   private final Limits limits;
   private final BatchSize usual;
   private final SizeRule sizeRule;
+  private final RegisteredTypes types;
   private AuditRing ring;
   private Tokens tokens;
   private final List<Submission.OfOperation<?>> taken = new ArrayList<>();
@@ -54,12 +56,14 @@ final class PendingBatch {
 
   PendingBatch(
       Records base,
+      RegisteredTypes types,
       AuditRing ring,
       Tokens tokens,
       Limits limits,
       BatchSize usual,
       SizeRule sizeRule) {
     this.sizeRule = sizeRule;
+    this.types = types;
     this.tokens = tokens;
     this.limits = limits;
     this.usual = usual;
@@ -70,7 +74,7 @@ final class PendingBatch {
   /** An empty batch on top of this one, which is valid only if this one is committed. */
   PendingBatch following() {
     PendingBatch next =
-        new PendingBatch(records, ring, tokens.following(), limits, usual, sizeRule);
+        new PendingBatch(records, types, ring, tokens.following(), limits, usual, sizeRule);
     next.ahead = true;
     return next;
   }
@@ -107,7 +111,7 @@ final class PendingBatch {
   }
 
   private Fit decide(Submission.OfOperation<?> submission, Instant now) {
-    Draft edit = new Draft(records, submission.principal(), now, ring.ages(), tokens);
+    Draft edit = new Draft(records, types, submission.principal(), now, ring.ages(), tokens);
     Submission.Decision decision = submission.decide(edit);
     if (decision != Submission.Decision.WRITE) {
       unchanged += decision == Submission.Decision.UNCHANGED ? 1 : 0;

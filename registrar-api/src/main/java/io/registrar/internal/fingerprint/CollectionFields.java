@@ -1,5 +1,6 @@
 package io.registrar.internal.fingerprint;
 
+import io.registrar.internal.LibraryClasses;
 import io.registrar.internal.fingerprint.RequestFields.Part;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * elements. The fields of a library's class are its own bookkeeping, such as a multimap's key.
  */
 final class CollectionFields extends ClassValue<CollectionFields.Own> {
+  /** A method reference's frame is hidden, and is all that shows who wrote it. */
+  private static final StackWalker STACK =
+      StackWalker.getInstance(
+          Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_HIDDEN_FRAMES));
+
   record Own(List<Part> fields, boolean inheritsElements) {}
 
   @Override
@@ -50,7 +57,8 @@ final class CollectionFields extends ClassValue<CollectionFields.Own> {
     for (Part field : others) {
       if (RequestFields.counts(field.field())
           && field.in(container) != null
-          && !LibraryClasses.has(field.field().getDeclaringClass())) {
+          && !LibraryClasses.has(
+              field.field().getDeclaringClass(), LibraryClasses.organisation(caller()))) {
         throw RequestFields.unfit(
             container.getClass(),
             "only its elements would count, and not its field '"
@@ -62,5 +70,21 @@ final class CollectionFields extends ClassValue<CollectionFields.Own> {
 
   private static boolean holdsTheElements(@Nullable Object held, Object container) {
     return (held instanceof Map || held instanceof Collection) && held.equals(container);
+  }
+
+  /** Looks at the calling thread's stack, so ask only where the answer decides. */
+  private static Class<?> caller() {
+    return STACK.walk(
+        frames ->
+            frames
+                .<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                .filter(it -> !RequestFields.isJavas(it) && !isFingerprinting(it))
+                .findFirst()
+                .orElse(CollectionFields.class));
+  }
+
+  private static boolean isFingerprinting(Class<?> type) {
+    return type.getPackageName().equals(CollectionFields.class.getPackageName())
+        || type.getName().equals("io.registrar.RequestKey");
   }
 }

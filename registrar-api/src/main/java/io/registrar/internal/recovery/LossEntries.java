@@ -5,6 +5,8 @@ import io.registrar.Principal;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.audit.AuditRing;
 import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.RegisteredTypes;
+import io.registrar.internal.edit.Tokens;
 import io.registrar.internal.header.Acceptance;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.record.AuditEntry;
@@ -37,7 +39,14 @@ record LossEntries(Records records, Set<RecordKey> changed) {
     if (unnoted.isEmpty()) {
       return new LossEntries(records, Set.of());
     }
-    Draft edit = new Draft(records, Principal.MASTER, options.clock().instant(), NOTHING_IS_OLD);
+    Draft edit =
+        new Draft(
+            records,
+            new RegisteredTypes(options.types()),
+            Principal.MASTER,
+            options.clock().instant(),
+            NOTHING_IS_OLD,
+            Tokens.NONE);
     unnoted.forEach(
         one ->
             edit.decisions(

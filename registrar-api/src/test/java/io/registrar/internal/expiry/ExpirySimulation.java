@@ -6,6 +6,7 @@ import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.internal.audit.AuditRing;
 import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.Drafts;
 import io.registrar.internal.expiry.ExpiryOracle.Change;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
@@ -329,7 +330,12 @@ final class ExpirySimulation {
 
           @Override
           public Draft begin(Records before) {
-            return new Draft(before, Principal.MASTER, wall.instant(), ages);
+            return Drafts.of(
+                before,
+                Principal.MASTER,
+                wall.instant(),
+                ages,
+                clients.types.toArray(RecordType<?>[]::new));
           }
 
           @Override

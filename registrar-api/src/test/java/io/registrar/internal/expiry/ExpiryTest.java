@@ -14,6 +14,7 @@ import io.registrar.RegistrarOptions;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.edit.Drafts;
 import io.registrar.internal.time.MeasuringClock;
 import io.registrar.internal.time.StampLags;
 import io.registrar.internal.time.TermClock;
@@ -118,7 +119,7 @@ class ExpiryTest {
 
           @Override
           public <R> CompletableFuture<Outcome<R>> submit(DraftOperation<R> operation) {
-            Draft edit = new Draft(records[0], Principal.MASTER, clock.latest(), clock.ages());
+            Draft edit = Drafts.of(records[0], Principal.MASTER, clock.latest(), clock.ages());
             try {
               R result = operation.perform(edit);
               records[0] = edit.records();
@@ -163,7 +164,7 @@ class ExpiryTest {
     Ages ages = Ages.by(new SettableClock(later));
     ExpiryQueue<Lease> queue = queueAt(later, any -> HOUR);
     queue.catchUp(records);
-    Draft edit = new Draft(with(records, "a", later), Principal.MASTER, later, ages);
+    Draft edit = Drafts.of(with(records, "a", later), Principal.MASTER, later, ages);
     new Removal<>(queue, queue.due(10), 0, new CompletableFuture<>()).perform(edit);
     assertThat(edit.records().all(type)).map(Lease::id).containsExactly("a");
   }
@@ -298,7 +299,7 @@ class ExpiryTest {
                     ? ChronoUnit.FOREVER.getDuration()
                     : Duration.ofSeconds(Long.parseLong(it.id())));
     queue.catchUp(records);
-    Draft edit = new Draft(records, Principal.MASTER, later.instant(), ages);
+    Draft edit = Drafts.of(records, Principal.MASTER, later.instant(), ages);
     new Removal<>(queue, queue.due(10), 0, new CompletableFuture<>()).perform(edit);
     assertThat(edit.records().all(type)).map(Lease::id).containsExactly("ever");
   }

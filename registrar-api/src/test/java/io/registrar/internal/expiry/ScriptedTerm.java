@@ -3,6 +3,7 @@ package io.registrar.internal.expiry;
 import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.Drafts;
 import io.registrar.internal.expiry.ExpiryOracle.Change;
 import io.registrar.internal.expiry.SimulatedClients.Stamped;
 import io.registrar.record.RecordType;
@@ -36,7 +37,12 @@ final class ScriptedTerm {
         new SimulatedWriter.Around() {
           @Override
           public Draft begin(Records records) {
-            return new Draft(records, Principal.MASTER, wall.instant(), library.ages());
+            return Drafts.of(
+                records,
+                Principal.MASTER,
+                wall.instant(),
+                library.ages(),
+                types.toArray(RecordType<?>[]::new));
           }
 
           @Override

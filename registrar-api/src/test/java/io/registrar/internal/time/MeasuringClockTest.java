@@ -7,6 +7,7 @@ import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.edit.Drafts;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.StoredRecord;
@@ -42,7 +43,7 @@ class MeasuringClockTest {
   }
 
   private Instant commit(DraftOperation<?> operation) throws Refusal {
-    Draft edit = new Draft(records, Principal.MASTER, wall.instant(), clock.ages());
+    Draft edit = Drafts.of(records, Principal.MASTER, wall.instant(), clock.ages());
     operation.perform(edit);
     clock.afterOperation(edit);
     saves += edit.changed().contains(TimeLedger.KEY) ? 1 : 0;

@@ -183,7 +183,9 @@ class ForeignCodeTest {
         () ->
             master.toldToCallers.stream()
                 .flatMap(Causes::of)
-                .anyMatch(it -> String.valueOf(it.getMessage()).contains(one.mark()));
+                .map(it -> String.valueOf(it.getMessage()))
+                // A refusal gives the place of a codec's failure, whose message may quote a value.
+                .anyMatch(it -> it.contains(one.mark()) || it.contains("(Trap.java:"));
     if (one.blocks()) {
       Cell cell = Cell.of(one);
       LifeCycle.until(

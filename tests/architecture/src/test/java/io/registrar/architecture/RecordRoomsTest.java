@@ -37,8 +37,9 @@ class RecordRoomsTest {
               resideInAnyPackage(
                       JSON, "com.fasterxml.jackson..", "java..", "org.jspecify..", "org.slf4j")
                   .or(name("io.registrar.internal.Library"))
-                  .or(name("io.registrar.internal.ThrottledLog"))
-                  .or(name("io.registrar.internal.LostFields")));
+                  .or(name("io.registrar.internal.Causes"))
+                  .or(name("io.registrar.internal.LibraryClasses"))
+                  .or(name("io.registrar.internal.LossyReadException")));
 
   @ArchTest
   static final ArchRule onlyRecordsUseThem =

@@ -99,6 +99,9 @@ final class AsciiJsonReader {
     long whole = readLong();
     expect('.');
     long fraction = digits(1, MAX_DIGITS);
+    if (at - from > 18) { // a double may be unable to hold more than 17 digits
+      throw new UnusualJsonException();
+    }
     if (accept('E')) {
       accept('-');
       digits(1, 2);

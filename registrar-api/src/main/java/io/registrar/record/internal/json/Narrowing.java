@@ -107,10 +107,13 @@ enum Narrowing {
     return significant > digits || end - start > 30; // so many zeros act as an exponent
   }
 
-  /** Java 17 and 19 print other digits for one large number, so any that either could print do. */
+  /**
+   * Java 17 and 19 print other digits for large and tiny numbers, so any that either could print
+   * do.
+   */
   private static boolean isFloat(BigDecimal stored, boolean fraction) {
     float read = stored.floatValue();
-    boolean printable = fraction && Math.abs(read) >= Float.MIN_NORMAL && stored.precision() <= 9;
+    boolean printable = fraction && read != 0 && stored.precision() <= 9;
     return Float.isFinite(read) && (printable || isEither(stored, read, Float.toString(read)));
   }
 
@@ -118,8 +121,7 @@ enum Narrowing {
   private static boolean isDouble(BigDecimal stored, boolean fraction) {
     double read = stored.doubleValue();
     int digits = Math.abs(read) >= 1e16 ? 18 : 17;
-    boolean printable =
-        fraction && Math.abs(read) >= Double.MIN_NORMAL && stored.precision() <= digits;
+    boolean printable = fraction && read != 0 && stored.precision() <= digits;
     return Double.isFinite(read) && (printable || isEither(stored, read, Double.toString(read)));
   }
 

@@ -81,7 +81,9 @@ final class ReadElements {
     for (int i = 0; i < now.size(); i++) {
       if (now.get(i).equals(standIns.get(0))) {
         now.remove(i);
-        now.addAll(unknown);
+        for (JsonNode element : unknown) {
+          now.insert(i++, element);
+        }
         return;
       }
     }

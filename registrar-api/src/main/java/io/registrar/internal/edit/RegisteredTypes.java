@@ -1,0 +1,55 @@
+package io.registrar.internal.edit;
+
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.spi.RecordKey;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The types with which a master was started. Every takeover reads their kinds through them, and
+ * only their records expire, so no operation may store what they would not read or remove.
+ */
+public final class RegisteredTypes {
+  private final Map<String, RecordType<?>> byKind = new HashMap<>();
+
+  public RegisteredTypes(Collection<? extends RecordType<?>> types) {
+    types.forEach(type -> byKind.put(type.kind(), type));
+  }
+
+  /**
+   * @throws IllegalArgumentException if the type expires, but its records would not
+   */
+  void requireExpiry(RecordType<?> type) {
+    RecordType<?> registered = byKind.get(type.kind());
+    if (type.expiry().isPresent() && (registered == null || registered.expiry().isEmpty())) {
+      throw new IllegalArgumentException(
+          "it would never expire, because no expiring type is registered for its kind; add this"
+              + " type to the builder's types(...)");
+    }
+  }
+
+  /**
+   * These records, in which the registered type serves a record that another type has written.
+   *
+   * @throws IllegalArgumentException if it cannot read that record under its id
+   */
+  @SuppressWarnings("ReferenceEquality")
+  Records requireReadable(Records records, RecordType<?> type, RecordKey key) {
+    RecordType<?> registered = byKind.get(type.kind());
+    if (registered == null || registered == type) {
+      return records;
+    }
+    Records asStored = records.withMoved(key, key);
+    try {
+      asStored.get(registered, key.id());
+      return asStored;
+    } catch (IllegalArgumentException e) { // its message quotes the record
+      throw new IllegalArgumentException(
+          "another type is registered for its kind, and could not read it under the same id, so no"
+              + " master could lead; use the registered type, or choose another kind",
+          e);
+    }
+  }
+}
