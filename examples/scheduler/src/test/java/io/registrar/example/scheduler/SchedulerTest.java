@@ -155,7 +155,10 @@ class SchedulerTest {
     MasterInfo me = new MasterInfo("m", "", "", "");
     registrar =
         Registrar.recover(
-            storage, RegistrarOptions.leading(me).types(List.of(Job.TYPE, JobCount.TYPE)).build());
+            storage,
+            RegistrarOptions.leading(me)
+                .types(List.of(Job.TYPE, JobCount.TYPE, Lease.TYPE, JobEvent.TYPE))
+                .build());
     scheduler = new Scheduler(registrar, options, new Counting());
   }
 
