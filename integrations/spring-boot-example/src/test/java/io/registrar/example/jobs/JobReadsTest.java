@@ -9,6 +9,7 @@ import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,10 @@ class JobReadsTest {
     Job job = new Job("a", "backup", Optional.empty());
     try (var deposed = LeaderElector.on("memory", work, memory::open).types(Job.TYPE).start()) {
       deposed.awaitLead(Duration.ofMinutes(1));
-      var options = RegistrarOptions.leading(new MasterInfo("next", "", "", "")).build();
+      var options =
+          RegistrarOptions.leading(new MasterInfo("next", "", "", ""))
+              .types(List.of(Job.TYPE))
+              .build();
       try (Registrar next = Registrar.recover(memory.open(), options)) {
         next.applyAndWait(
             edit -> {
