@@ -34,7 +34,7 @@ spec:
         - name: restore
           image: registrar
           command: [registrar, snapshot, restore, "-"]
-          args: [--replace, --registry=replicated_log, --log_replica_id=1, --work_dir=/data/master]
+          args: [--replace, --registry_name=registry, --registry=replicated_log, --log_replica_id=1, --work_dir=/data/master]
           stdin: true
           stdinOnce: true
           env:

@@ -98,6 +98,7 @@
       <outputDirectory>share/kubernetes</outputDirectory>
       <includes>
         <include>Dockerfile</include>
+        <include>init.yaml</include>
         <include>registrar.yaml</include>
         <include>restore.yaml</include>
       </includes>

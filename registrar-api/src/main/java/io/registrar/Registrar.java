@@ -1,5 +1,6 @@
 package io.registrar;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.leading.TopPackage;
@@ -127,12 +128,14 @@ public final class Registrar implements AutoCloseable {
    * @throws InterruptedException if interrupted before or while it waits; the operation may still
    *     be performed
    */
+  @CheckReturnValue
   public <R> Outcome<R> applyAndWait(Operation<R> operation, Principal principal)
       throws RegistrarException, InterruptedException {
     return inner.applyAndWait(drafting(operation), principal);
   }
 
   /** As {@link #applyAndWait(Operation, Principal)}, on behalf of {@link Principal#MASTER}. */
+  @CheckReturnValue
   public <R> Outcome<R> applyAndWait(Operation<R> operation)
       throws RegistrarException, InterruptedException {
     return applyAndWait(operation, Principal.MASTER);

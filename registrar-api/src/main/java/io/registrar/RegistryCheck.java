@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.DecodingFailure;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
 import io.registrar.internal.recovery.RegistryValidation;
@@ -54,10 +54,10 @@ public final class RegistryCheck {
     try {
       V value = type.codec().decode(record.value());
       if (!type.keyOf(value).equals(record.key())) {
-        findings.add("the record " + record.key() + " contains the value for " + type.keyOf(value));
+        findings.add("the record " + record.key() + " cannot be read: its value has another id");
       }
     } catch (IllegalArgumentException e) {
-      findings.add("the record " + record.key() + " cannot be read: " + Causes.message(e));
+      findings.add("the record " + record.key() + " cannot be read: " + DecodingFailure.causeOf(e));
     }
   }
 }

@@ -46,12 +46,14 @@ class ColdStartTest {
       try (InMemoryStorage storage = new InMemoryStorage()) {
         for (String id : List.of("a1", "a2")) {
           try (Registrar registrar = Registrar.recover(storage, options)) {
-            registrar.applyAndWait(
-                edit -> {
-                  edit.audit("admitted", Agent.TYPE, id, "");
-                  return new AdmitAgent(id, info).perform(edit);
-                },
-                Principal.MASTER);
+            registrar
+                .applyAndWait(
+                    edit -> {
+                      edit.audit("admitted", Agent.TYPE, id, "");
+                      return new AdmitAgent(id, info).perform(edit);
+                    },
+                    Principal.MASTER)
+                .result();
             agents = registrar.registry().count(Agent.TYPE);
           }
         }

@@ -97,25 +97,11 @@ class ConfirmationTest {
   void onlyALeaderIsConfirmed(Earlier earlier, Beside beside, Leader leader) throws Exception {
     recover(RegistrarObserver.NONE);
     holdAnswerTo(earlier);
-    switch (leader) {
-      case LEADS -> {}
-      case DEPOSED -> memory.open().acquire("another", Floor.NONE, LONG).close();
-      case CUT_OFF -> memory.cutOff();
-    }
+    become(leader);
 
     Future<Throwable> failure =
         earlier == Earlier.BACKGROUND_COMMIT ? askWhileTheWriterLooks() : ask();
-    switch (beside) {
-      case NOTHING -> {}
-      case READ -> registrar.apply(edit -> true);
-      case REFUSAL ->
-          registrar.apply(
-              edit -> {
-                throw new Refusal(Refusal.Cause.INVALID, "no");
-              });
-      case WRITE -> write(1);
-      case LARGE_BATCH -> write(LARGE);
-    }
+    submit(beside);
     answer.open.countDown();
 
     switch (leader) {
@@ -126,6 +112,51 @@ class ConfirmationTest {
               .isInstanceOf(UnreachableException.class)
               .hasMessageContaining("cut off");
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void onlyALeaderAnswersWhatChangesNothing(Earlier earlier, Beside beside, Leader leader)
+      throws Exception {
+    recover(RegistrarObserver.NONE);
+    holdAnswerTo(earlier);
+    become(leader);
+
+    List<CompletableFuture<Outcome<Boolean>>> outcomes =
+        List.of(registrar.apply(edit -> true), registrar.apply(ConfirmationTest::refuse));
+    submit(beside);
+    answer.open.countDown();
+
+    for (var outcome : outcomes) {
+      Throwable failure = catchThrowable(outcome::get);
+      switch (leader) {
+        case LEADS -> assertThat(failure).isNull();
+        case DEPOSED -> assertThat(failure).hasCauseInstanceOf(RegistrarEndedException.class);
+        case CUT_OFF -> assertThat(failure).hasCauseInstanceOf(UnreachableException.class);
+      }
+    }
+  }
+
+  private void become(Leader leader) throws StorageException {
+    switch (leader) {
+      case LEADS -> {}
+      case DEPOSED -> memory.open().acquire("another", Floor.NONE, LONG).close();
+      case CUT_OFF -> memory.cutOff();
+    }
+  }
+
+  private void submit(Beside beside) {
+    switch (beside) {
+      case NOTHING -> {}
+      case READ -> registrar.apply(edit -> true);
+      case REFUSAL -> registrar.apply(ConfirmationTest::refuse);
+      case WRITE -> write(1);
+      case LARGE_BATCH -> write(LARGE);
+    }
+  }
+
+  private static boolean refuse(RegistryEdit edit) throws Refusal {
+    throw new Refusal(Refusal.Cause.INVALID, "no");
   }
 
   @Test

@@ -49,18 +49,18 @@ class FeedFollowerTest {
   @Test
   void followedRecordsAreNotReadAgain() throws Exception {
     try (Registrar first = Registrar.recover(storage, options("m1"))) {
-      first.applyAndWait(new AdmitAgent("a1", INFO), ALICE);
-      first.applyAndWait(new AdmitAgent("a2", INFO), ALICE);
+      first.applyAndWait(new AdmitAgent("a1", INFO), ALICE).result();
+      first.applyAndWait(new AdmitAgent("a2", INFO), ALICE).result();
       warm = new FeedFollower(storage, setup, standing);
       awaitCopy(copy -> copy.count(Agent.TYPE) == 2);
-      first.applyAndWait(new AdmitAgent("a3", INFO), ALICE);
-      first.applyAndWait(new RemoveAgent("a1"), ALICE);
+      first.applyAndWait(new AdmitAgent("a3", INFO), ALICE).result();
+      first.applyAndWait(new RemoveAgent("a1"), ALICE).result();
     }
     int before = storage.handedOut.get();
     try (Registrar second = takeOver()) {
       assertThat(storage.handedOut.get()).as("records read").isEqualTo(before);
       assertThat(second.registry().all(Agent.TYPE).map(Agent::id)).containsExactly("a2", "a3");
-      second.applyAndWait(new AdmitAgent("a4", INFO), ALICE);
+      second.applyAndWait(new AdmitAgent("a4", INFO), ALICE).result();
     }
     try (Registrar third = Registrar.recover(storage, options("m3"))) {
       assertThat(third.registry().count(Agent.TYPE)).as("its digest was right").isEqualTo(3);
@@ -73,7 +73,7 @@ class FeedFollowerTest {
       warm = new FeedFollower(storage, setup, standing);
       awaitCopy(copy -> copy.version() > 0);
       storage.distort(FeedFollowerTest::withAnotherHost);
-      first.applyAndWait(new AdmitAgent("a1", INFO), ALICE);
+      first.applyAndWait(new AdmitAgent("a1", INFO), ALICE).result();
       assertThat(warm.read().get(Agent.TYPE, "a1")).contains(Agent.registered("a1", INFO));
       assertThat(warm.followed().flatMap(copy -> copy.get(Agent.TYPE, "a1")).map(Agent::hostname))
           .isNotEqualTo(Optional.of("evil"));
@@ -90,7 +90,7 @@ class FeedFollowerTest {
       awaitCopy(copy -> copy.version() > 0);
       int before = storage.reads.get();
       storage.silence();
-      first.applyAndWait(new AdmitAgent("a1", INFO), ALICE);
+      first.applyAndWait(new AdmitAgent("a1", INFO), ALICE).result();
       storage.forget();
       awaitCopy(copy -> copy.count(Agent.TYPE) == 1);
       assertThat(storage.reads.get()).isGreaterThan(before);

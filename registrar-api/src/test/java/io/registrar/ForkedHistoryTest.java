@@ -57,7 +57,7 @@ class ForkedHistoryTest {
     try (Registrar registrar = Registrar.recover(storage, options)) {
       for (int i = 0; i < agents; i++) {
         AgentInfo info = new AgentInfo("h", 5051, Map.of(), Map.of());
-        registrar.applyAndWait(new AdmitAgent("a" + i, info), Principal.MASTER);
+        registrar.applyAndWait(new AdmitAgent("a" + i, info), Principal.MASTER).result();
       }
     }
   }

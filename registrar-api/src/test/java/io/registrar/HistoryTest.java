@@ -110,9 +110,9 @@ class HistoryTest {
     RegistrarOptions few =
         options().auditLimits(new AuditLimits(5, 1 << 20)).trustedClock(clock).build();
     try (Registrar registrar = Registrar.recover(storage, few)) {
-      registrar.applyAndWait(new AdmitAgent("a1", INFO), Principal.MASTER);
-      registrar.applyAndWait(new MarkAgentGone("a1", now.get()), ZOE);
-      registrar.applyAndWait(new NoteDecision("member removed", "member", "3", ""), ZOE);
+      registrar.applyAndWait(new AdmitAgent("a1", INFO), Principal.MASTER).result();
+      registrar.applyAndWait(new MarkAgentGone("a1", now.get()), ZOE).result();
+      registrar.applyAndWait(new NoteDecision("member removed", "member", "3", ""), ZOE).result();
       for (int i = 0; i < 20; i++) {
         noting(registrar, "routine " + i).get(10, TimeUnit.SECONDS);
       }
@@ -121,12 +121,14 @@ class HistoryTest {
       now.set(now.get().plus(Duration.ofDays(91)));
       noting(registrar, "x").get(10, TimeUnit.SECONDS);
       assertThat(decisions(registrar)).as("the agent is still known").containsExactly("agent gone");
-      registrar.applyAndWait(
-          edit -> {
-            edit.remove(Agent.TYPE, "a1");
-            return 1;
-          },
-          Principal.MASTER);
+      registrar
+          .applyAndWait(
+              edit -> {
+                edit.remove(Agent.TYPE, "a1");
+                return 1;
+              },
+              Principal.MASTER)
+          .result();
       noting(registrar, "y").get(10, TimeUnit.SECONDS);
       noting(registrar, "z").get(10, TimeUnit.SECONDS);
       assertThat(decisions(registrar)).isEmpty();
@@ -136,7 +138,7 @@ class HistoryTest {
   @Test
   void aClockThatRunsAheadForgetsNoDecision() throws Exception {
     try (Registrar registrar = Registrar.recover(storage, options().build())) {
-      registrar.applyAndWait(new NoteDecision("member removed", "member", "3", ""), ZOE);
+      registrar.applyAndWait(new NoteDecision("member removed", "member", "3", ""), ZOE).result();
     }
     Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofDays(100));
     try (Registrar registrar = Registrar.recover(storage, options().clock(ahead).build())) {

@@ -123,7 +123,7 @@ class InFlightAtTheEndTest {
   void aListenerThatIsBusyAtTheEndStillGetsTheLastState(End end) throws Exception {
     try (Watch watch = registrar.watch(ITEM, this::listen)) {
       awaitGate();
-      registrar.applyAndWait(put("last"));
+      registrar.applyAndWait(put("last")).result();
       end(end);
 
       assertGetsTheLastState(watch);
@@ -145,7 +145,7 @@ class InFlightAtTheEndTest {
             case RESUMABLE -> elector.watchAfter(ITEM, "", event -> listen(event.update()));
           };
       awaitGate();
-      leading.applyAndWait(put("last"));
+      leading.applyAndWait(put("last")).result();
     }
 
     try (watch) {
@@ -183,7 +183,7 @@ class InFlightAtTheEndTest {
         () ->
             switch (call) {
               case APPLY -> registrar.apply(put("late")).get();
-              case APPLY_AND_WAIT -> registrar.applyAndWait(put("late"));
+              case APPLY_AND_WAIT -> registrar.applyAndWait(put("late")).result();
               case CONFIRM -> {
                 registrar.confirmLeadership(PATIENCE.multipliedBy(2));
                 yield true;

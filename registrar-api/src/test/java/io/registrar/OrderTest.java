@@ -156,7 +156,7 @@ class OrderTest {
             })) {
       awaitGate();
       for (String id : List.of("m", "z", "a")) {
-        registrar.applyAndWait(append(id));
+        registrar.applyAndWait(append(id)).result();
       }
       gate.open.countDown();
 

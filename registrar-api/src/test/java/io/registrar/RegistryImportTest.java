@@ -57,7 +57,7 @@ class RegistryImportTest {
 
   private static void admit(Registrar registrar, String id) throws Exception {
     AgentInfo info = new AgentInfo("h", 5051, Map.of(), Map.of());
-    registrar.applyAndWait(new AdmitAgent(id, info), Principal.MASTER);
+    registrar.applyAndWait(new AdmitAgent(id, info), Principal.MASTER).result();
   }
 
   private Snapshot source() {
@@ -182,7 +182,7 @@ class RegistryImportTest {
     try (Registrar registrar = Registrar.recover(old, options())) {
       String large = "x".repeat(Limits.LEAST_VALUE_BYTES);
       AgentInfo info = new AgentInfo("h", 5051, Map.of("large", large), Map.of());
-      registrar.applyAndWait(new AdmitAgent("a9", info), Principal.MASTER);
+      registrar.applyAndWait(new AdmitAgent("a9", info), Principal.MASTER).result();
       saved = registrar.registry();
       head = registrar.snapshot();
     }

@@ -57,7 +57,7 @@ class RegistryMoveTest {
   private static void admit(Registrar registrar, String... ids) throws Exception {
     for (String id : ids) {
       AgentInfo info = new AgentInfo("h", 5051, Map.of(), Map.of());
-      registrar.applyAndWait(new AdmitAgent(id, info), Principal.MASTER);
+      registrar.applyAndWait(new AdmitAgent(id, info), Principal.MASTER).result();
     }
   }
 

@@ -67,11 +67,13 @@ class SlowDecodingTest {
     for (int left = random.nextInt(60); left > 0; left--) {
       String id = "n" + random.nextInt(10);
       if (random.nextInt(3) == 0) {
-        leader.applyAndWait(
-            edit -> {
-              edit.remove(NOTE, id);
-              return id;
-            });
+        leader
+            .applyAndWait(
+                edit -> {
+                  edit.remove(NOTE, id);
+                  return id;
+                })
+            .result();
       } else {
         put(leader, id + "=" + random.nextLong());
       }
@@ -82,11 +84,13 @@ class SlowDecodingTest {
   }
 
   private static void put(Registrar leader, String note) throws Exception {
-    leader.applyAndWait(
-        edit -> {
-          edit.put(NOTE, note);
-          return note;
-        });
+    leader
+        .applyAndWait(
+            edit -> {
+              edit.put(NOTE, note);
+              return note;
+            })
+        .result();
   }
 
   private static void await(String what, Callable<Boolean> condition) {

@@ -76,7 +76,7 @@ final class EmbeddedMaster implements AutoCloseable {
           edit.put(type, new Note(id, text));
           return id;
         };
-    elector.registrar().orElseThrow().applyAndWait(put, Principal.MASTER);
+    elector.registrar().orElseThrow().applyAndWait(put, Principal.MASTER).result();
   }
 
   JsonNode json(String path) throws Exception {

@@ -122,7 +122,13 @@ class ExpiringRecordsTest {
   @Test
   void aPutWithoutALeaderKeepsAValueThatWillExpire() throws Exception {
     EmbeddedMaster before = lead(PLAIN);
-    put(before, new Job("j", "some day"));
+    registrar(before)
+        .applyAndWait(
+            edit -> {
+              edit.put(PLAIN, new Job("j", "some day"));
+              return true;
+            })
+        .result();
     before.close();
     EmbeddedMaster master =
         start(
@@ -143,7 +149,7 @@ class ExpiringRecordsTest {
     assertThat(takeBack(master, edit -> true)).isInstanceOf(Outcome.Applied.class);
     assertThat(setAsideValues(master)).hasSize(1);
     assertThat(takeBack(master, edit -> true)).isInstanceOf(Outcome.Unchanged.class);
-    registrar(master).applyAndWait(removal());
+    registrar(master).applyAndWait(removal()).result();
     takeBack(master, edit -> true);
     assertThat(registrar(master).registry().get(JOBS, "j")).as("it stays removed").isEmpty();
   }
@@ -227,7 +233,7 @@ class ExpiringRecordsTest {
   }
 
   private static void put(EmbeddedMaster master, Job job) throws Exception {
-    registrar(master).applyAndWait(putting(job));
+    registrar(master).applyAndWait(putting(job)).result();
   }
 
   private static Operation<Boolean> putting(Job job) {

@@ -71,7 +71,8 @@ class FileModesTest {
                 edit.audit("set", EmbeddedMaster.SECRETS, "key", "to hunter2");
                 return "";
               },
-              Principal.MASTER);
+              Principal.MASTER)
+          .result();
       await()
           .atMost(Duration.ofMinutes(1))
           .ignoreExceptions()

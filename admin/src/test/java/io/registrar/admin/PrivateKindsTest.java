@@ -279,7 +279,8 @@ class PrivateKindsTest {
               edit.decision("set", EmbeddedMaster.SECRETS, "key", "to " + VALUE);
               return RequestKey.of("", "key", "").once(String.class, again -> VALUE).perform(edit);
             },
-            Principal.MASTER);
+            Principal.MASTER)
+        .result();
     return leader;
   }
 

@@ -98,7 +98,7 @@ class RecordsRouteTest {
           edit.audit("note set", NOTE, "big", "to open");
           return "";
         };
-    ELECTORS.get(leads).registrar().orElseThrow().applyAndWait(fill, Principal.MASTER);
+    ELECTORS.get(leads).registrar().orElseThrow().applyAndWait(fill, Principal.MASTER).result();
   }
 
   private static URI start(String id, String members, Path credentials) throws Exception {

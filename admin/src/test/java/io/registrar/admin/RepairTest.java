@@ -321,7 +321,8 @@ class RepairTest {
                 edit.put(type, value);
               }
               return true;
-            });
+            })
+        .result();
   }
 
   private static Registry registry(EmbeddedMaster master) {

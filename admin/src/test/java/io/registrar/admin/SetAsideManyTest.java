@@ -121,7 +121,8 @@ class SetAsideManyTest {
                 edit.put(OLD, new Old("j" + i + suffix, null));
               }
               return true;
-            });
+            })
+        .result();
     return leader;
   }
 

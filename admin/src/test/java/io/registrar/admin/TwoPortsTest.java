@@ -131,7 +131,8 @@ class TwoPortsTest {
               edit.keepNotes();
               return action;
             },
-            Principal.MASTER);
+            Principal.MASTER)
+        .result();
     Path file = work.resolve("audit");
     SOON.until(() -> Files.exists(file) && Files.readString(file).contains(action));
   }

@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import static io.registrar.jdbc.TestDatabase.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;
@@ -110,11 +111,30 @@ class OtherWritersTest {
   }
 
   @Test
-  void defaultPrivilegesAreReportedUntilTheRemedyHasRun() throws Exception {
+  void newTablesInheritTheRightToReadButNotToWrite() throws Exception {
+    String master = roles.master();
+    String anon = roles.role("");
+    database.sql("alter default privileges for role " + master + " grant all on tables to " + anon);
+    database.sql(
+        "create table registrar_others (id int); grant all on registrar_others to " + anon);
+
+    assertThat(warnings(master)).isEmpty();
+    database.sql(
+        "set role " + anon + "; select * from registrar_record; delete from registrar_others");
+    for (String table : List.of("record", "head", "lease", "epoch", "schema", "journal")) {
+      assertThatThrownBy(
+              () -> database.sql("set role " + anon + "; delete from registrar_" + table))
+          .hasMessageContaining("permission denied");
+    }
+  }
+
+  @Test
+  void grantedRightsAreReportedUntilTheRemedyHasRun() throws Exception {
     String master = roles.master();
     String anon = roles.role("");
     database.sql("grant " + anon + " to " + master); // our being its member excuses nothing
-    database.sql("alter default privileges for role " + master + " grant all on tables to " + anon);
+    roles.open(master).close();
+    database.sql("grant all on all tables in schema public to " + anon);
     try (Storage storage = roles.open(master)) {
       assertThat(storage.warnings()).singleElement().asString().contains(": \"" + anon + "\". ");
       database.sql("set role " + anon + "; delete from registrar_record"); // nothing was revoked

@@ -157,6 +157,6 @@ class PassingRefusalsTest {
 
   private static void write(Registrar registrar) throws Exception {
     AgentInfo info = new AgentInfo("host-1", 5051, Map.of(), Map.of());
-    registrar.applyAndWait(new AdmitAgent("a1", info), Principal.MASTER);
+    registrar.applyAndWait(new AdmitAgent("a1", info), Principal.MASTER).result();
   }
 }

@@ -104,11 +104,13 @@ class StandbyUnderLoadTest {
   }
 
   private static long put(Registrar leader, String id) throws Exception {
-    leader.applyAndWait(
-        edit -> {
-          edit.put(NOTE, new Note(id));
-          return id;
-        });
+    leader
+        .applyAndWait(
+            edit -> {
+              edit.put(NOTE, new Note(id));
+              return id;
+            })
+        .result();
     return leader.registry().version();
   }
 

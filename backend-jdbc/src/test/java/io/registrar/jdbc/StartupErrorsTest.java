@@ -7,14 +7,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.spi.DamagedException;
+import io.registrar.spi.Floor;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -221,7 +219,6 @@ class StartupErrorsTest {
         List.of(
             "synchronous_commit = off",
             "default_transaction_isolation = 'serializable'",
-            "default_transaction_read_only = on",
             "statement_timeout = 500",
             "bytea_output = 'escape'",
             "lock_timeout = 500")) {
@@ -241,22 +238,24 @@ class StartupErrorsTest {
   }
 
   @Test
-  void overridingAReadOnlyDefaultIsWarnedOfOnce() throws Exception {
+  void aDatabaseThatIsSetReadOnlyIsReadButNotWritten() throws Exception {
     TestDatabase database = TestDatabase.fresh();
-    PrintStream before = System.err;
-    ByteArrayOutputStream log = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-    try {
-      database.open().close();
-      database.sql("alter database " + database.name() + " set default_transaction_read_only = on");
-      try (Storage storage = database.open()) {
-        TestDatabase.lead(storage).commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
-      }
-    } finally {
-      System.setErr(before);
+    TestDatabase outside = new TestDatabase(database.server(), "postgres");
+    String alter = "alter database " + database.name();
+    try (Storage storage = database.open()) {
+      TestDatabase.lead(storage).commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
     }
-    assertThat(log.toString(StandardCharsets.UTF_8))
-        .containsOnlyOnce("default_transaction_read_only is on");
+    outside.sql(alter + " set default_transaction_read_only = on");
+
+    try (Storage storage = database.open()) {
+      assertThat(TestDatabase.records(storage)).containsEntry("a", "1");
+      assertThatThrownBy(() -> storage.acquire("m", Floor.NONE, Duration.ofSeconds(1)))
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContaining("read-only");
+
+      outside.sql(alter + " reset all");
+      TestDatabase.lead(storage).commit(TestDatabase.put("a", "2"), TestDatabase.TIMEOUT);
+    }
   }
 
   @Test

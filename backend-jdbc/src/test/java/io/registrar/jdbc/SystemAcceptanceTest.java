@@ -248,7 +248,7 @@ class SystemAcceptanceTest {
 
   private static void admit(LeaderElector elector, String id) throws Exception {
     AgentInfo info = new AgentInfo(id, 5051, Map.of(), Map.of());
-    elector.awaitLead(TIMEOUT).applyAndWait(new AdmitAgent(id, info), Principal.MASTER);
+    elector.awaitLead(TIMEOUT).applyAndWait(new AdmitAgent(id, info), Principal.MASTER).result();
   }
 
   private static void awaitAdvice(LeaderElector elector, String command) {

@@ -42,6 +42,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
   private final LatchElection election;
   private final EnsembleClock clock;
   private final RecordWatcher changes;
+  private final ReadableNodes readable;
   private final HeadWatcher watch = new HeadWatcher();
   private volatile HashedKeys lastRead = new HashedKeys();
 
@@ -57,6 +58,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
     this.election = new LatchElection(calls, ensemble, layout);
     this.clock = new EnsembleClock(ensemble, layout);
     this.changes = new RecordWatcher(ensemble, layout);
+    this.readable = new ReadableNodes(ensemble, layout);
   }
 
   @Override
@@ -86,6 +88,9 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
       List<String> sample = layout.buckets().subList(0, 1);
       if (known.list(ensemble, sample, fence, deadline).records().size() < FEW_NAMES) {
         snapshot.list(deadline);
+      }
+      if (ensemble.connection().access() == Access.CLOSED) {
+        readable.beginClosing();
       }
       return new ZooKeeperSession(
           calls, ensemble, layout, budget, fence, beyond.version(), known, snapshot);
@@ -189,6 +194,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
     }
     // Now that no call runs, no candidacy can be added any more.
     election.close();
+    readable.close();
     ensemble.close();
   }
 }

@@ -8,9 +8,12 @@ import io.registrar.fixture.zookeeper.EmbeddedServer;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
+import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
+import io.registrar.tck.fault.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +21,13 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,7 +53,7 @@ class AccessTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"closed, digest:cdrwa", ", digest:cdrwa world:r"})
+  @CsvSource({"closed, digest:cdrwa", ", digest:cdrwa", "readable, digest:cdrwa world:r"})
   void everyNodeHasTheChosenAcl(String access, String expected) throws Exception {
     String top = "/" + access;
     Map<String, String> flags =
@@ -72,6 +79,41 @@ class AccessTest {
             .map(acl -> acl.getId().getScheme() + ":" + ZKUtil.getPermString(acl.getPerms()))
             .containsExactlyInAnyOrder(expected.split(" "));
       }
+    }
+  }
+
+  @Test
+  void aLeaderClosesWhatItsLoginHasCreatedAsReadable() throws Exception {
+    String url = "zk://ann:secret@" + server.connectString() + "/earlier";
+    String root = "/earlier/registry";
+    try (Storage storage = Registries.open(url, Map.of("zk_access", "readable"))) {
+      StorageSession session = Registries.lead(storage);
+      Registries.commit(session, "a", "1");
+      Registries.commit(session, "b", "2");
+    }
+    List<String> nodes = ZKUtil.listSubTreeBFS(owner.getZookeeperClient().getZooKeeper(), root);
+    // One is closed, as by a leader that was cut short. Another has an operator's own list.
+    List<ACL> chosen = new ArrayList<>(Access.READABLE.list());
+    chosen.add(new ACL(ZooDefs.Perms.READ, new Id("ip", "10.0.0.1")));
+    owner.setACL().withACL(chosen).forPath(root + "/journal");
+    owner.setACL().withACL(new ArrayList<>(Access.CLOSED.list())).forPath(root + "/records");
+
+    try (Storage storage = Registries.open(url, Map.of())) {
+      assertThat(isPublic(root)).as("before a takeover").isTrue();
+      StorageSession session = Registries.lead(storage);
+      Deadline.after(Registries.TIMEOUT).await("the root is closed", () -> !isPublic(root));
+
+      assertThat(nodes).filteredOn(AccessTest::isPublic).containsExactly(root + "/journal");
+      Registries.commit(session, "a", "3");
+    }
+  }
+
+  private static boolean isPublic(String node) {
+    try {
+      return owner.getACL().forPath(node).stream()
+          .anyMatch(acl -> acl.getId().getScheme().equals("world"));
+    } catch (Exception e) {
+      throw new AssertionError(e);
     }
   }
 

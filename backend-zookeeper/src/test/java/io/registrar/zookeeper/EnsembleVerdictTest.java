@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.zookeeper.EnsembleVerdict.Action;
 import io.registrar.zookeeper.EnsembleVerdict.Answer;
 import io.registrar.zookeeper.EnsembleVerdict.Node;
+import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,7 +40,7 @@ class EnsembleVerdictTest {
 
     EnsembleVerdict verdict =
         EnsembleVerdict.of(
-            "a:1", own, config, List.of(new Answer("b:1", other, node), silent), "--zk");
+            "a:1", own, config, List.of(new Answer("b:1", other, node), silent), 3, "--zk");
 
     assertThat(verdict.action()).isEqualTo(expected);
     assertThat(verdict.reason()).doesNotContain("c:1");
@@ -48,15 +48,24 @@ class EnsembleVerdictTest {
     assertThat(verdict.reason().contains("needs a restart")).isEqualTo(expected == Action.LEAVE);
   }
 
-  @Test
-  void noAnswerStopsAClientOfAnEnsemble() {
-    for (ServerMode other : ServerMode.values()) {
-      for (Node node : Node.values()) {
-        List<Answer> answers = List.of(new Answer("b:1", other, node));
-        assertThat(EnsembleVerdict.of("a:1", ServerMode.MEMBER, "", answers, "--zk").action())
-            .isNotEqualTo(Action.LEAVE);
-      }
-    }
+  @ParameterizedTest
+  @CsvSource({
+    // servers listed, those that lack our node, their mode, the verdict
+    "2, 1, MEMBER, LEAVE",
+    "3, 1, MEMBER, WARN",
+    "3, 2, MEMBER, LEAVE",
+    "3, 2, UNKNOWN, LEAVE",
+    "5, 2, MEMBER, WARN",
+    "6, 3, MEMBER, LEAVE",
+    "3, 2, STANDALONE, WARN", // their own clients leave them
+    "3, 0, MEMBER, STAY" // the others are silent
+  })
+  void aMemberIsLeftIfHalfOfTheServersLackOurNode(
+      int listed, int apart, ServerMode theirs, Action expected) {
+    List<Answer> answers = Collections.nCopies(apart, new Answer("b:1", theirs, Node.ABSENT));
+
+    assertThat(EnsembleVerdict.of("a:1", ServerMode.MEMBER, "", answers, listed, "--zk").action())
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest

@@ -160,8 +160,10 @@ class StandaloneServersTest {
   void aLoginThatMayOnlyReadIsNotChecked() throws Exception {
     try (EmbeddedServer one = server("one");
         EmbeddedServer two = server("two")) {
-      Registries.open(url("ann:secret@" + one.connectString())).close();
-      Registries.open(url("ann:secret@" + two.connectString())).close();
+      Registries.open(url("ann:secret@" + one.connectString()), Map.of("zk_access", "readable"))
+          .close();
+      Registries.open(url("ann:secret@" + two.connectString()), Map.of("zk_access", "readable"))
+          .close();
 
       try (Storage reader = Registries.open(url(one.connectString(), two.connectString()))) {
         assertThat(Registries.read(reader)).isEmpty();

@@ -185,7 +185,10 @@ class StartupErrorsTest {
 
   @Test
   void readAclDoesNotAllowWrites() throws Exception {
-    Registries.open("zk://ann:s3cret@" + server.getConnectString() + "/shown").close();
+    Registries.open(
+            "zk://ann:s3cret@" + server.getConnectString() + "/shown",
+            Map.of("zk_access", "readable"))
+        .close();
 
     try (Storage storage = Registries.open(at("/shown"))) {
       assertThat(Registries.read(storage)).isEmpty();
@@ -197,7 +200,10 @@ class StartupErrorsTest {
 
   @Test
   void readOnlyUserCannotCampaign() throws Exception {
-    Registries.open("zk://ann:s3cret@" + server.getConnectString() + "/elected").close();
+    Registries.open(
+            "zk://ann:s3cret@" + server.getConnectString() + "/elected",
+            Map.of("zk_access", "readable"))
+        .close();
 
     try (Storage storage =
         Registries.open("zk://ann:wrong@" + server.getConnectString() + "/elected")) {

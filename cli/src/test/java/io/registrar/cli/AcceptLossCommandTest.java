@@ -62,7 +62,9 @@ class AcceptLossCommandTest {
     LevelDbMaster.admits(work, "lost");
     FileDamage.deleteTree(work.resolve("registry.leveldb"));
 
-    String said = terminal.succeed("snapshot", "restore", file, "--replace", LEVELDB, here);
+    String said =
+        terminal.succeed(
+            "snapshot", "restore", file, "--registry_name=registry", "--replace", LEVELDB, here);
     assertThat(said).contains("registrar accept-loss " + refusedLoss());
     terminal.succeed("accept-loss", refusedLoss(), flags);
     assertThat(agentsAfter("a2")).containsExactly("a1", "a2");
@@ -80,9 +82,18 @@ class AcceptLossCommandTest {
     terminal.succeed("snapshot", "save", file, LEVELDB, here);
     FileDamage.deleteTree(work.resolve("registry.leveldb"));
     String refusal =
-        terminal.fail(CANNOT_RUN, "snapshot", "restore", file, "--replace", LEVELDB, here);
+        terminal.fail(
+            CANNOT_RUN,
+            "snapshot",
+            "restore",
+            file,
+            "--registry_name=registry",
+            "--replace",
+            LEVELDB,
+            here);
     String advised = refusal.substring(refusal.indexOf("--accept_loss=")).strip();
-    terminal.succeed("snapshot", "restore", file, advised, LEVELDB, here);
+    terminal.succeed(
+        "snapshot", "restore", file, "--registry_name=registry", advised, LEVELDB, here);
     assertThat(agentsAfter("a2")).containsExactly("a1", "a2");
   }
 
@@ -90,10 +101,12 @@ class AcceptLossCommandTest {
   void aRestoreThatWasKilledBeforeItsWitnessIsFinishedByTheSameCommand() throws Exception {
     terminal.succeed("snapshot", "save", file, LEVELDB, here);
     Path fresh = directory.resolve("fresh");
-    terminal.succeed("snapshot", "restore", file, LEVELDB, "--work_dir=" + fresh);
+    terminal.succeed(
+        "snapshot", "restore", file, "--registry_name=registry", LEVELDB, "--work_dir=" + fresh);
     Files.delete(fresh.resolve(Witness.FILE_NAME));
 
-    terminal.succeed("snapshot", "restore", file, LEVELDB, "--work_dir=" + fresh);
+    terminal.succeed(
+        "snapshot", "restore", file, "--registry_name=registry", LEVELDB, "--work_dir=" + fresh);
     assertThat(fresh.resolve(Witness.FILE_NAME)).exists();
   }
 

@@ -44,7 +44,8 @@ class FileOwnershipTest {
 
   @Test
   void restoreVerifyAndMigrateKeepTheOwner() throws Exception {
-    terminal.succeed("snapshot", "restore", snapshot(), LOG, "--work_dir=" + work);
+    terminal.succeed(
+        "snapshot", "restore", snapshot(), "--registry_name=registry", LOG, "--work_dir=" + work);
     assertOwnedByService(work);
 
     Path flags = Files.write(home.resolve("flags"), List.of(LOG, "--work_dir=" + work));

@@ -103,6 +103,15 @@ class InspectCommandTest {
   }
 
   @Test
+  void anIdIsTakenAsTyped() throws Exception {
+    for (String id : List.of("--a_b", "--a-b", "@a")) {
+      LevelDbMaster.admits(work, id);
+      assertThat(terminal.succeed("get", "agent", LEVELDB, there, "--", id))
+          .containsPattern("id +" + id + "\n");
+    }
+  }
+
+  @Test
   void verifyNamesTheDamage() throws Exception {
     assertThat(terminal.succeed("verify", LEVELDB, there)).contains("no problems found");
     try (Storage storage = LevelDbMaster.open(work);

@@ -78,7 +78,9 @@ class KilledCommandTest {
     Random random = new Random(seed);
     for (int i = 0; kills < times; i++) {
       Path target = directory.resolve("target");
-      String[] command = {"snapshot", "restore", file, LEVELDB, "--work_dir=" + target};
+      String[] command = {
+        "snapshot", "restore", file, "--registry_name=registry", LEVELDB, "--work_dir=" + target
+      };
       killWhileItFills(target, random, command);
       Optional<RegistryHead> found = head(target);
       if (isActive(found)) {

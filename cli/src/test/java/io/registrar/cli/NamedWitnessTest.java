@@ -105,38 +105,52 @@ class NamedWitnessTest {
             directory.resolve("flags"), "registry=leveldb\nregistry_name=blue\nwork_dir=" + work);
     String from = "--from=" + flags;
     String to = "--work_dir=" + directory.resolve("next");
+    String renamed = "--registry_name=registry";
 
-    assertThat(terminal.succeed("migrate", from, "--registry=leveldb", to))
+    assertThat(terminal.succeed("migrate", from, "--registry=leveldb", to, renamed))
         .containsSubsequence(
             "from 'blue' to 'registry'", "records were moved", "leveldb --registry_name=registry");
     assertThat(directory.resolve("next").resolve(Witness.FILE_NAME)).exists();
     assertThatThrownBy(() -> lead(BLUE, plain())).hasMessageContaining("--registry_name=registry");
-    assertThat(terminal.succeed("migrate", from, "--registry=leveldb", to, "--back"))
+    assertThat(terminal.succeed("migrate", from, "--registry=leveldb", to, renamed, "--back"))
         .containsSubsequence(
             "from 'registry' to 'blue'", "is back", "leveldb --registry_name=blue");
   }
 
   @Test
-  void aRestoreUnderTheDefaultNameSaysSoAndSoDoesTheWitness() throws Exception {
+  void aRestoreDemandsTheName() throws Exception {
     lead(BLUE, plain());
     onBlue("snapshot", "save", file);
-    FileDamage.deleteTree(work.resolve("registry.leveldb"));
+    Path store = work.resolve("registry.leveldb");
+    FileDamage.deleteTree(store);
 
     assertThat(
-            terminal.succeed(
+            terminal.fail(
+                ExitStatus.USAGE,
                 "snapshot",
                 "restore",
                 file,
-                "--replace",
                 "--registry=leveldb",
                 "--work_dir=" + work))
-        .contains("leveldb --registry_name=registry");
-    assertThat(terminal.err()).contains("will be named 'registry'");
+        .contains("--registry_name=NAME is needed");
+    assertThat(store).doesNotExist();
+  }
 
-    String hint = "without --registry_name names it 'registry'";
-    assertThatThrownBy(() -> lead(BLUE, plain())).hasMessageContainingAll("is empty", hint);
-    lead(BLUE, named()); // a master without a witness founds another registry under the old name
-    assertThatThrownBy(() -> lead(BLUE, plain())).hasMessageContainingAll("holds registry", hint);
+  @Test
+  void aMoveKeepsTheName() throws Exception {
+    lead(BLUE, named());
+    Path from =
+        Files.writeString(
+            work.resolve("flags"), "registry=leveldb\nregistry_name=blue\nwork_dir=" + work);
+
+    assertThat(
+            terminal.succeed(
+                "migrate",
+                "--from=" + from,
+                "--registry=leveldb",
+                "--work_dir=" + work.resolve("new")))
+        .contains("--registry_name=blue")
+        .doesNotContain("name changes");
   }
 
   @Test
@@ -151,7 +165,6 @@ class NamedWitnessTest {
     onBlue("snapshot", "save", file);
     FileDamage.deleteTree(work);
     onBlue("snapshot", "restore", file);
-    assertThat(terminal.err()).doesNotContain("will be named");
   }
 
   private String onBlue(String... verb) {

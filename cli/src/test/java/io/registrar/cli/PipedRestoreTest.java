@@ -36,6 +36,7 @@ class PipedRestoreTest {
           "snapshot",
           "restore",
           "-",
+          "--registry_name=registry",
           "--registry=leveldb",
           "--work_dir=" + directory.resolve("new"));
     } finally {

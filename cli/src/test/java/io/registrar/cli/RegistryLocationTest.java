@@ -7,6 +7,7 @@ import io.registrar.spi.StorageCatalog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,14 @@ class RegistryLocationTest {
     assertThatThrownBy(() -> flagsWith(line))
         .isInstanceOf(CannotRunException.class)
         .hasMessageContaining("line 4");
+  }
+
+  @Test
+  void aFlagMayBeRepeatedOnlyWithTheSameValue() throws Exception {
+    assertThat(flagsWith("--registry = leveldb")).contains("--registry=leveldb");
+    assertThatThrownBy(() -> flagsWith("--work-dir=/elsewhere"))
+        .isInstanceOf(CannotRunException.class)
+        .hasMessageContainingAll("work_dir has different values", "line 3", "line 4");
   }
 
   private String flagsWith(String line) throws Exception {

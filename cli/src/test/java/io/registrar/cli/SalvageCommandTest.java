@@ -67,6 +67,7 @@ class SalvageCommandTest {
         terminal.succeed(
             "snapshot",
             "restore",
+            "--registry_name=registry",
             file,
             report.replaceAll("(?s).*(--accept_loss=\\S+).*", "$1"),
             LEVELDB,

@@ -69,14 +69,16 @@ class SaveCostTest {
   private void fill(Registrar registrar) throws Exception {
     for (int batch = 0; batch < RECORDS / BATCH; batch++) {
       String prefix = batch + "-";
-      registrar.applyAndWait(
-          edit -> {
-            for (int i = 0; i < BATCH; i++) {
-              edit.put(Agent.TYPE, Agent.registered(prefix + i, INFO));
-            }
-            return BATCH;
-          },
-          Principal.MASTER);
+      registrar
+          .applyAndWait(
+              edit -> {
+                for (int i = 0; i < BATCH; i++) {
+                  edit.put(Agent.TYPE, Agent.registered(prefix + i, INFO));
+                }
+                return BATCH;
+              },
+              Principal.MASTER)
+          .result();
     }
     commitUntil(registrar, () -> admitted >= BATCH); // warms up
   }
@@ -115,7 +117,7 @@ class SaveCostTest {
   private int commitUntil(Registrar registrar, BooleanSupplier done) throws Exception {
     int before = admitted;
     while (!done.getAsBoolean()) {
-      registrar.applyAndWait(new AdmitAgent("a" + admitted++, INFO), Principal.MASTER);
+      registrar.applyAndWait(new AdmitAgent("a" + admitted++, INFO), Principal.MASTER).result();
     }
     return admitted - before;
   }

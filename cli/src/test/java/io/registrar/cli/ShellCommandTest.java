@@ -26,9 +26,18 @@ class ShellCommandTest {
     assertThat(
             sh(
                 0,
-                "r snapshot save - --registry=leveldb --work_dir=old | r snapshot restore - --registry=leveldb --work_dir=new"))
+                "r snapshot save - --registry=leveldb --work_dir=old | r snapshot restore - --registry_name=registry --registry=leveldb --work_dir=new"))
         .contains("saved 2 records", "restored 2 records");
     assertThat(directory.resolve("-")).doesNotExist();
+  }
+
+  @Test
+  void anArgumentThatTheLocaleHasGarbledIsRefused() throws Exception {
+    assertThat(
+            sh(
+                2,
+                "export LC_ALL=C; r get agent \"$(printf 'caf\\303\\251')\" --registry=in_memory"))
+        .contains("set LC_ALL=C.UTF-8");
   }
 
   @Test

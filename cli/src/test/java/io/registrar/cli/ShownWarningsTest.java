@@ -49,22 +49,6 @@ class ShownWarningsTest {
         .contains("cannot sync " + backups);
   }
 
-  @Test
-  @Tag("slow")
-  void aRepeatedFlagWithTheLineThatTheCommandTakes() throws Exception {
-    String text = "registry=leveldb%nwork_dir=%s%nleveldb_engine=auto%n--leveldb-engine=other%n";
-    Path file = Files.writeString(home.resolve("flags"), text.formatted(home));
-    List<String> arguments = List.of("accept-loss", "a".repeat(32) + ":1:1", "--from=" + file);
-    ChildJvm command =
-        ChildJvm.startBy(List.of(), Main.class, Duration.ofMinutes(2), List.of(), arguments);
-    try (command) {
-      assertThat(command.awaitExit()).as(command::errorText).isEqualTo(ExitStatus.USAGE.status());
-    }
-    assertThat(command.errorText().replace(" of " + file, ""))
-        .contains("on line 3 and on line 4; a master takes line 3, but this command takes line 4")
-        .contains("got 'other'");
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -40,13 +40,26 @@ class SnapshotCommandTest {
     terminal.succeed("snapshot", "verify", file);
 
     Path drill = directory.resolve("drill");
-    assertThat(terminal.succeed("snapshot", "restore", file, LEVELDB, "--work_dir=" + drill))
+    assertThat(
+            terminal.succeed(
+                "snapshot",
+                "restore",
+                file,
+                "--registry_name=registry",
+                LEVELDB,
+                "--work_dir=" + drill))
         .contains("refuse it", "--registry=leveldb --registry_name=registry --work_dir=" + drill);
     assertThat(LevelDbMaster.admits(drill, "a2").all(Agent.TYPE).map(Agent::id))
         .containsExactly("a1", "a2");
     assertThat(
             terminal.fail(
-                ExitStatus.CANNOT_RUN, "snapshot", "restore", file, LEVELDB, "--work_dir=" + drill))
+                ExitStatus.CANNOT_RUN,
+                "snapshot",
+                "restore",
+                file,
+                "--registry_name=registry",
+                LEVELDB,
+                "--work_dir=" + drill))
         .contains("not empty");
   }
 
@@ -54,7 +67,8 @@ class SnapshotCommandTest {
   void aLostStorageIsReplacedForTheMasterThatKnewIt() throws Exception {
     terminal.succeed("snapshot", "save", file, LEVELDB, there);
     Files.move(old.resolve("registry.leveldb"), directory.resolve("lost"));
-    terminal.succeed("snapshot", "restore", file, LEVELDB, "--replace", there);
+    terminal.succeed(
+        "snapshot", "restore", file, "--registry_name=registry", LEVELDB, "--replace", there);
     assertThat(LevelDbMaster.admits(old, "a2").all(Agent.TYPE).map(Agent::id))
         .containsExactly("a1", "a2");
   }
@@ -73,6 +87,7 @@ class SnapshotCommandTest {
                 "snapshot",
                 "restore",
                 file,
+                "--registry_name=registry",
                 LEVELDB,
                 "--work_dir=" + target))
         .contains("damaged", "nothing was changed");

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a second, empty registry out of a {@link GarbledDirectory}. Each check passes a path
  * outside it, and throws {@link IllegalArgumentException} for one inside it. What an earlier
- * release has put there stays in use, with a warning.
+ * release has put there stays in use, with a warning. The checks of a work directory and a store
+ * also refuse {@link OddPaths}.
  */
 public final class GarbledPaths {
   private static final Optional<GarbledDirectory> GARBLED = GarbledDirectory.ofThisProcess();
@@ -35,12 +36,14 @@ public final class GarbledPaths {
   /** Refuses a work directory that has no registry yet, unless its storage keeps nothing. */
   public static void checkWorkDirectory(Path work, String storage) {
     if (!storage.equals("in_memory")) {
+      OddPaths.check(work);
       check(work, garbled -> has(work, OF_A_REGISTRY));
     }
   }
 
   /** Refuses a new store, unless it is in a work directory in use, as after a move. */
   public static void checkStore(Path store) {
+    OddPaths.check(store);
     check(store, garbled -> has(store, "*") || isBelowWitness(store, garbled));
   }
 

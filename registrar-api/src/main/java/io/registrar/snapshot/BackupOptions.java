@@ -1,6 +1,7 @@
 package io.registrar.snapshot;
 
 import io.registrar.internal.GarbledPaths;
+import io.registrar.internal.OddPaths;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import java.util.Objects;
 public record BackupOptions(Path directory, Duration interval, int keep) {
   public BackupOptions {
     Objects.requireNonNull(directory, "directory");
+    OddPaths.check(directory);
     GarbledPaths.check(directory);
     if (interval.isNegative() || interval.isZero() || keep < 1) {
       throw new IllegalArgumentException(

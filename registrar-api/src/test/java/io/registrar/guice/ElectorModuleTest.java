@@ -57,7 +57,8 @@ class ElectorModuleTest {
               edit -> {
                 edit.put(Job.TYPE, new Job("a"));
                 return true;
-              });
+              })
+          .result();
       assertThat(injector.getInstance(LeaderElector.class).current(SOON).count(Job.TYPE)).isOne();
     }
   }

@@ -153,7 +153,7 @@ class AcceptedLossTest {
 
   private static void note(Registrar registrar, int times) throws Exception {
     for (int i = 0; i < times; i++) {
-      registrar.applyAndWait(new NoteDecision("noted", "test", "t", ""), Principal.MASTER);
+      registrar.applyAndWait(new NoteDecision("noted", "test", "t", ""), Principal.MASTER).result();
     }
   }
 

@@ -61,11 +61,13 @@ class CurrentReadTest {
   }
 
   private static void set(Registrar registrar, int value) throws Exception {
-    registrar.applyAndWait(
-        edit -> {
-          edit.put(Flag.TYPE, new Flag("f", value));
-          return true;
-        });
+    registrar
+        .applyAndWait(
+            edit -> {
+              edit.put(Flag.TYPE, new Flag("f", value));
+              return true;
+            })
+        .result();
   }
 
   private static int read(LeaderElector elector) throws Exception {

@@ -58,7 +58,8 @@ class DecodingErrorTest {
                   edit.put(OLD, new Old(key.id(), LONG_TEXT));
                 }
                 return true;
-              });
+              })
+          .result();
     }
   }
 

@@ -94,14 +94,14 @@ class ElectorCrashPortTest {
   @Test
   void aStorageThatCannotDeposeIsLedAllTheSameAndAMoveTurnsDetectionOn() throws Exception {
     try (LeaderElector elector = on(new SharedMemory()::open).start()) {
-      elector.awaitLead(LONG).applyAndWait(edit -> true);
+      elector.awaitLead(LONG).applyAndWait(edit -> true).result();
       assertThat(record(elector)).isEmpty();
 
       elector.move(this::identifying, PLACE, Progress.NONE);
       assertThat(greeting(port(elector))).endsWith(" 1");
 
       elector.move(InMemoryStorage::new, PLACE, Progress.NONE);
-      elector.awaitLead(LONG).applyAndWait(edit -> true);
+      elector.awaitLead(LONG).applyAndWait(edit -> true).result();
     }
   }
 

@@ -170,10 +170,10 @@ class FrontDoorTest {
                   heard.add("answered");
                 }
               });
-      registrar.applyAndWait(set("blue"));
+      registrar.applyAndWait(set("blue")).result();
       await().until(() -> heard.size() == 2);
       observing.close();
-      registrar.applyAndWait(set("red"));
+      registrar.applyAndWait(set("red")).result();
     }
     assertThat(heard).containsExactly("recovered", "answered");
   }

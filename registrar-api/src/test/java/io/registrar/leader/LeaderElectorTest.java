@@ -393,6 +393,6 @@ class LeaderElectorTest {
   }
 
   private static void admit(Registrar registrar, String agent) throws Exception {
-    registrar.applyAndWait(new AdmitAgent(agent, INFO), Principal.MASTER);
+    registrar.applyAndWait(new AdmitAgent(agent, INFO), Principal.MASTER).result();
   }
 }

@@ -163,8 +163,10 @@ class LeaderMoveTest {
   /** Admits an agent and returns the ids of all agents. */
   private List<String> admit(String id) throws Exception {
     Registrar registrar = master.awaitLead();
-    registrar.applyAndWait(
-        new AdmitAgent(id, new AgentInfo("host", 5051, Map.of(), Map.of())), Principal.MASTER);
+    registrar
+        .applyAndWait(
+            new AdmitAgent(id, new AgentInfo("host", 5051, Map.of(), Map.of())), Principal.MASTER)
+        .result();
     return registrar.registry().all(Agent.TYPE).map(Agent::id).toList();
   }
 }

@@ -82,11 +82,13 @@ class PassingFailureTest {
               failures.incrementAndGet();
               failure.run();
             });
-        registrar.applyAndWait(
-            edit -> {
-              edit.put(SOUND, new Sound("a"));
-              return true;
-            });
+        registrar
+            .applyAndWait(
+                edit -> {
+                  edit.put(SOUND, new Sound("a"));
+                  return true;
+                })
+            .result();
         await().atMost(LONG).dontCatchUncaughtExceptions().until(() -> failures.get() > 0);
 
         mend();

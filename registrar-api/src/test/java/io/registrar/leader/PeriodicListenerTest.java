@@ -196,24 +196,6 @@ class PeriodicListenerTest {
   }
 
   @Test
-  void onlyAListenerThatIsDroppedIsWarnedOf() {
-    LeaderListener first = new ProbedTask(ProbedTask.Doing.RESTING).listener();
-    try (var log = new CapturedLog(ElectorBuilder.class.getName())) {
-      builder()
-          .listener(first)
-          .listener(LeaderListener.all(first, registrar -> {}))
-          .start()
-          .close();
-      assertThat(log.lines()).isEmpty();
-      builder().listener(first).listener(registrar -> {}).start().close();
-      assertThat(log.lines())
-          .singleElement()
-          .asString()
-          .contains("WARN", "ProbedTask", "LeaderListener.all");
-    }
-  }
-
-  @Test
   void aClosedRegistrarIsNotCalledAHandOver() throws Exception {
     try (var elector = builder().afterLostLead(AfterLostLead.EXIT).start()) {
       elector.awaitLead(PATIENCE).close();

@@ -50,7 +50,7 @@ final class ProbedTask implements LeaderTask {
         case WORKING -> released.get();
         case DEAF -> released.join();
         case THROWING -> throw new IOException("the mail is away");
-        case WRITING -> registrar.applyAndWait(RegistryEdit::fencingToken);
+        case WRITING -> registrar.applyAndWait(RegistryEdit::fencingToken).result();
       }
     } finally {
       running.decrementAndGet();

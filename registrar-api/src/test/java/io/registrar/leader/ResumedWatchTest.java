@@ -88,7 +88,8 @@ class ResumedWatchTest {
             edit -> {
               edit.remove(SHARD, "removed");
               return true;
-            });
+            })
+        .result();
     standby.current(LONG);
     standby.watchAfter(SHARD, position, events::add);
     Event<Shard> resumed = next();
@@ -233,7 +234,8 @@ class ResumedWatchTest {
                 edit.put(type, new Shard(id, 1 + edit.get(type, id).map(Shard::owner).orElse(0)));
               }
               return true;
-            });
+            })
+        .result();
   }
 
   private Event<Shard> next() throws InterruptedException {

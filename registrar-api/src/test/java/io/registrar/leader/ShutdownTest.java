@@ -120,9 +120,10 @@ class ShutdownTest {
   @ValueSource(booleans = {false, true})
   void anOperationIsRefusedBeforeAnythingEnds(boolean closes) throws Exception {
     term.applyAndWait(
-        edit ->
-            assertThatThrownBy(closes ? elector::close : elector::standDown)
-                .isInstanceOf(IllegalStateException.class));
+            edit ->
+                assertThatThrownBy(closes ? elector::close : elector::standDown)
+                    .isInstanceOf(IllegalStateException.class))
+        .result();
     elector.holdLead().orElseThrow().close();
   }
 

@@ -44,7 +44,7 @@ class StandbyWitnessTest {
       try (LeaderElector standby = on("m2", () -> durable(memory.open(), ability)).start()) {
         for (String id : new String[] {"a1", "a2", "a3"}) {
           AgentInfo info = new AgentInfo("h", 5051, Map.of(), Map.of());
-          leader.applyAndWait(new AdmitAgent(id, info), Principal.MASTER);
+          leader.applyAndWait(new AdmitAgent(id, info), Principal.MASTER).result();
           String version = "\"version\":" + leader.registry().version() + ",";
           await()
               .atMost(Duration.ofSeconds(30))

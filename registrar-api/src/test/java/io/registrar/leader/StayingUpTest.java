@@ -56,7 +56,7 @@ class StayingUpTest {
     LeaderListener workLoop =
         registrar -> {
           if (terms.incrementAndGet() == 1) {
-            registrar.applyAndWait(edit -> goOn.join());
+            registrar.applyAndWait(edit -> goOn.join()).result();
           }
         };
     try (LeaderElector elector = limited(memory::open).listener(workLoop).start()) {
@@ -80,11 +80,13 @@ class StayingUpTest {
             memory.open(), RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build())) {
       for (int i = 0; i < 30; i++) {
         String text = "t" + i;
-        first.applyAndWait(
-            edit -> {
-              edit.put(quick, text);
-              return true;
-            });
+        first
+            .applyAndWait(
+                edit -> {
+                  edit.put(quick, text);
+                  return true;
+                })
+            .result();
       }
     }
     AtomicInteger decoded = new AtomicInteger();

@@ -282,7 +282,7 @@ class TroublesTest {
   /** {@code lastCopy} reads nothing, so only the feed can bring the commit. */
   private static void awaitFollowing(LeaderElector standby, LeaderElector leader) throws Exception {
     Registrar registrar = leader.awaitLead(LONG);
-    registrar.applyAndWait(new UpdateWeights(List.of(new Weight("role", 2))));
+    registrar.applyAndWait(new UpdateWeights(List.of(new Weight("role", 2)))).result();
     long version = registrar.registry().version();
     await()
         .atMost(LONG)

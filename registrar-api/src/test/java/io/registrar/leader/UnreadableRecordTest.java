@@ -13,9 +13,9 @@ import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
+import io.registrar.internal.DecodingFailure;
 import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.header.StoredRegistry;
-import io.registrar.internal.witness.Unreadable;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.PendingRepair;
 import io.registrar.memory.SharedMemory;
@@ -88,11 +88,13 @@ class UnreadableRecordTest {
   }
 
   private static void put(Registrar registrar, String id, String owner) throws Exception {
-    registrar.applyAndWait(
-        edit -> {
-          edit.put(OLD, new Old(id, owner));
-          return true;
-        });
+    registrar
+        .applyAndWait(
+            edit -> {
+              edit.put(OLD, new Old(id, owner));
+              return true;
+            })
+        .result();
   }
 
   private static Operation<Boolean> remove(String id) {
@@ -248,7 +250,7 @@ class UnreadableRecordTest {
     record Limits(Map<String, Integer> byUser) {}
     assertThatThrownBy(
             () -> JsonCodec.of(Limits.class).decode("{\"byUser\":{\"ann\":\"x\"}}".getBytes(UTF_8)))
-        .extracting(Unreadable::causeOf)
+        .extracting(DecodingFailure::causeOf)
         .asString()
         .endsWith(" at the field byUser.*");
   }

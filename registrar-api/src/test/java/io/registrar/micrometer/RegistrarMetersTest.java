@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.registrar.Outcome;
 import io.registrar.leader.LeaderElector;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.AdmitAgent;
@@ -33,8 +34,9 @@ class RegistrarMetersTest {
       told.watch(elector);
       await().atMost(Duration.ofSeconds(60)).until(() -> gauge("master.elected") == 1);
       AgentInfo info = new AgentInfo("h", 1, Map.of(), Map.of());
-      elector.registrar().orElseThrow().applyAndWait(new AdmitAgent("a", info));
-      elector.registrar().orElseThrow().applyAndWait(new RemoveAgent("b"));
+      elector.registrar().orElseThrow().applyAndWait(new AdmitAgent("a", info)).result();
+      assertThat(elector.registrar().orElseThrow().applyAndWait(new RemoveAgent("b")))
+          .isInstanceOf(Outcome.Refused.class);
       await()
           .atMost(Duration.ofSeconds(60))
           .until(() -> meters.get("registrar.operations").counter().count() == 2);

@@ -2,6 +2,7 @@ package io.registrar.procedure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
@@ -128,7 +129,8 @@ final class Host {
 
   void write(String agent) throws RegistrarException, InterruptedException, StorageException {
     Leading now = leading.orElseThrow();
-    now.registrar().applyAndWait(new AdmitAgent(agent, INFO), Principal.MASTER);
+    assertThat(now.registrar().applyAndWait(new AdmitAgent(agent, INFO), Principal.MASTER))
+        .isNotInstanceOf(Outcome.Refused.class);
     ledger.acknowledged(now.place().head().orElseThrow().registry(), agent);
   }
 

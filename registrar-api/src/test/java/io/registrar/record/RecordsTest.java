@@ -182,7 +182,7 @@ class RecordsTest {
     assertThatThrownBy(() -> Records.load(List.of(moved), List.of(NOTE)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("note/b")
-        .hasMessageContaining("note/a");
+        .hasMessageContaining("another id");
   }
 
   @Test

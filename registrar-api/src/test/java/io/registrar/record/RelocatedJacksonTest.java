@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.registrar.fixture.junit.Relocated;
-import io.registrar.internal.witness.Unreadable;
+import io.registrar.internal.DecodingFailure;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +36,7 @@ class RelocatedJacksonTest {
       try {
         return "read as " + counts.decode(("{\"count\":" + count + "}").getBytes(UTF_8));
       } catch (IllegalArgumentException e) {
-        return Unreadable.causeOf(e);
+        return DecodingFailure.causeOf(e);
       }
     }
   }

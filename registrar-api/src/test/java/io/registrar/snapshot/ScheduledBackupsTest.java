@@ -112,7 +112,7 @@ class ScheduledBackupsTest {
             new InMemoryStorage(),
             RegistrarOptions.leading(new MasterInfo("m", "h", "", "1")).build())) {
       for (int i = 0; i < commits; i++) {
-        other.applyAndWait(new NoteDecision("noted", "member", "1", ""), Principal.MASTER);
+        other.applyAndWait(new NoteDecision("noted", "member", "1", ""), Principal.MASTER).result();
       }
       try (Snapshot snapshot = other.snapshot()) {
         SnapshotFile.save(snapshot, file, Progress.NONE);
@@ -173,7 +173,7 @@ class ScheduledBackupsTest {
     try (Registrar registrar = lead();
         ScheduledBackups often = started(registrar, Duration.ofMillis(20), NOW)) {
       AgentInfo info = new AgentInfo("h", 5051, Map.of(), Map.of());
-      registrar.applyAndWait(new AdmitAgent("a1", info), Principal.MASTER);
+      registrar.applyAndWait(new AdmitAgent("a1", info), Principal.MASTER).result();
       assertThat(LastBackup.of(registrar.registry())).isEmpty();
       Files.delete(backups());
       await().until(() -> LastBackup.of(registrar.registry()).isPresent());
@@ -187,12 +187,14 @@ class ScheduledBackupsTest {
     RecordType<Unreadable> type =
         RecordType.json(LastBackup.TYPE.kind(), Unreadable.class, value -> "last");
     try (Registrar first = lead()) {
-      first.applyAndWait(
-          edit -> {
-            edit.put(type, new Unreadable("yesterday"));
-            return true;
-          },
-          Principal.MASTER);
+      first
+          .applyAndWait(
+              edit -> {
+                edit.put(type, new Unreadable("yesterday"));
+                return true;
+              },
+              Principal.MASTER)
+          .result();
     }
     try (Registrar second = lead();
         ScheduledBackups hourly = started(second, Duration.ofHours(1), NOW)) {

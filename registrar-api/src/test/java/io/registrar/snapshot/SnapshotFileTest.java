@@ -61,7 +61,7 @@ class SnapshotFileTest {
             storage, RegistrarOptions.leading(new MasterInfo("m", "h", "", "1")).build());
     for (String id : List.of("a1", "a/2", "Zoë \"3\"\n\u2028\uD83D\uDE00")) {
       AgentInfo info = new AgentInfo("höst\u2028", 5051, Map.of("rack", "r1"), Map.of());
-      registrar.applyAndWait(new AdmitAgent(id, info), Principal.MASTER);
+      registrar.applyAndWait(new AdmitAgent(id, info), Principal.MASTER).result();
     }
   }
 

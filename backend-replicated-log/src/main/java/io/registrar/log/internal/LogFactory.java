@@ -3,8 +3,10 @@ package io.registrar.log.internal;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.LogClient;
 import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.LogPaths;
 import io.registrar.log.internal.port.OfflineLog;
 import io.registrar.log.internal.port.StateMachine;
+import io.registrar.log.internal.runtime.FoundingPermission;
 import io.registrar.log.internal.runtime.LogFiles;
 import io.registrar.log.internal.runtime.RunningMember;
 import io.registrar.log.internal.runtime.UnusedLog;
@@ -49,6 +51,15 @@ public final class LogFactory {
   /** Renames a stopped member's log if it has one member and no commit, so that it can join. */
   public static void setAsideIfUnused(LogOptions options) throws IOException {
     UnusedLog.setAside(options);
+  }
+
+  /**
+   * Lets a stopped member without a log found one.
+   *
+   * @throws IOException if it runs, or has or had a log
+   */
+  public static void permitFounding(LogPaths paths) throws IOException {
+    FoundingPermission.grant(paths);
   }
 
   /** The log in a directory, for tools that work while its member is stopped. */

@@ -34,6 +34,8 @@ public record LogOptions(
   public enum Beginning {
     /** It may bootstrap a log together with all configured members. */
     ALLOWED,
+    /** It may only if {@code registrar log init} has left a permission in its ensemble file. */
+    IF_PERMITTED,
     /** It waits to join an existing log. */
     REFUSED
   }

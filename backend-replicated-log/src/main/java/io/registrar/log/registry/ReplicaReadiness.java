@@ -19,6 +19,11 @@ import java.util.function.BooleanSupplier;
 
 /** Describes a replica's status, and waits until it is ready to serve. */
 final class ReplicaReadiness {
+  private static final String MOUNT = ". If it should have a log, check that its volume is mounted";
+  private static final String INIT =
+      ". Only for a new cluster on several hosts: stop the member with the lowest id, run"
+          + " 'registrar log init' there, and start it again";
+
   private ReplicaReadiness() {}
 
   /**
@@ -146,7 +151,9 @@ final class ReplicaReadiness {
           who
               + " has no log yet: it waits until every member of "
               + spelling.of("log_members")
-              + " can be reached";
+              + " can be reached"
+              + MOUNT
+              + INIT;
       case LEARNING ->
           who
               + " has learned through position "
@@ -178,8 +185,9 @@ final class ReplicaReadiness {
           + "' to make it one, or stop it";
     }
     return "its disk is new, or was lost: it fetches the log from the other members, and"
-        + " votes once they have admitted it, which takes a majority that kept its disks. If it"
-        + " should have a log, check that its volume is mounted";
+        + " votes once they have admitted it, which takes a majority that kept its disks"
+        + MOUNT
+        + (known ? "" : INIT);
   }
 
   /**

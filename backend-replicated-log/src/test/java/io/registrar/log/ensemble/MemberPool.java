@@ -206,6 +206,7 @@ final class MemberPool implements AutoCloseable {
                   Files.createDirectory(root.resolve(founded + "-" + id)))
               .named(registry)
               .with("log_replica_id", Integer.toString(id))
+              .with("log_auto_initialize", "true")
               .with("log_members", all.toString());
       for (Map.Entry<String, String> pace : PACE.entrySet()) {
         target = target.with(pace.getKey(), pace.getValue());

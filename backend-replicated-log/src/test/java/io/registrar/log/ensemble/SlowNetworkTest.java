@@ -58,6 +58,7 @@ class SlowNetworkTest {
                 Files.createDirectories(root.resolve(Integer.toString(id))))
             .with("log_replica_id", Integer.toString(id))
             .with("log_members", members(network))
+            .with("log_auto_initialize", "true")
             .with("log_insecure", "true");
     return ChildJvm.startBy(
         network.launcher(id), LongTimeoutMember.class, LIFE, List.of(), target.toArguments());

@@ -88,7 +88,7 @@ class ReceiptHeapTest {
   private static long heap(LeaderElector master, int receipts) throws Exception {
     Registrar registrar = master.registrar().orElseThrow();
     RequestKey brief = RequestKey.of("", "brief", "").keptFor(Duration.ofSeconds(1));
-    registrar.applyAndWait(brief.once(String.class, edit -> "ok"));
+    registrar.applyAndWait(brief.once(String.class, edit -> "ok")).result();
     Deadline.after(PATIENCE)
         .await(
             "the brief receipt has gone",

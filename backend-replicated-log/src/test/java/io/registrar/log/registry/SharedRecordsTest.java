@@ -59,12 +59,14 @@ class SharedRecordsTest {
         FeedFollower standby = follow(storage, options)) {
       assertThat(standby.awaitCopy(CALL)).isTrue();
       for (String text : List.of("one", "two")) {
-        registrar.applyAndWait(
-            edit -> {
-              edit.put(type, text);
-              return text;
-            },
-            Principal.MASTER);
+        registrar
+            .applyAndWait(
+                edit -> {
+                  edit.put(type, text);
+                  return text;
+                },
+                Principal.MASTER)
+            .result();
       }
       assertHeldOnce(storage, registrar.registry());
       assertHeldOnce(storage, standby.read());

@@ -182,7 +182,7 @@ class StaleLogTest {
 
   private static void admit(Registrar registrar, String id) throws Exception {
     var info = new AgentInfo("h", 5051, Map.of(), Map.of());
-    registrar.applyAndWait(new AdmitAgent(id, info), Principal.MASTER);
+    registrar.applyAndWait(new AdmitAgent(id, info), Principal.MASTER).result();
   }
 
   private static Registrar recover(Storage storage) throws Exception {

@@ -92,11 +92,13 @@ class StandbyUnderLoadTest {
   }
 
   private static long put(Registrar leader, String text) throws Exception {
-    leader.applyAndWait(
-        edit -> {
-          edit.put(NOTE, new Note("n", text));
-          return "";
-        });
+    leader
+        .applyAndWait(
+            edit -> {
+              edit.put(NOTE, new Note("n", text));
+              return "";
+            })
+        .result();
     return leader.registry().version();
   }
 

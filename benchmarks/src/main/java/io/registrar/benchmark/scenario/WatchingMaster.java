@@ -65,7 +65,9 @@ final class WatchingMaster {
   }
 
   private void lead(Registrar registrar) throws Exception {
-    registrar.applyAndWait(registration(agents.count() - 1, System.nanoTime()), Principal.MASTER);
+    registrar
+        .applyAndWait(registration(agents.count() - 1, System.nanoTime()), Principal.MASTER)
+        .result();
     firstWriteAt = System.nanoTime();
   }
 

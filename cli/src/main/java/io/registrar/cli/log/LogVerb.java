@@ -16,21 +16,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * [Internal] {@code registrar log}: inspects a replicated log member's files. Only {@link
- * RecoverVerb} writes.
+ * [Internal] {@code registrar log}: inspects a replicated log member's files. Only {@link InitVerb}
+ * and {@link RecoverVerb} write.
  */
 @Command(
     name = "log",
     sortOptions = false,
-    synopsisSubcommandLabel = "status|read|verify|recover",
-    subcommands = RecoverVerb.class,
+    synopsisSubcommandLabel = "init|status|read|verify|recover",
+    subcommands = {InitVerb.class, RecoverVerb.class},
     description = {
-      "Inspects one member's log while its master is stopped; only 'recover' writes.",
+      "Inspects one member's log while its master is stopped; only 'init' and 'recover' write.",
       "DIR is the log's directory: WORK_DIR/replicated_log/registry.log"
     })
 public final class LogVerb extends VerbGroup {
   public LogVerb() {
-    super("status, read, verify or recover");
+    super("init, status, read, verify or recover");
   }
 
   @Command(name = "status", description = "Summarizes the log, even if it is damaged.")

@@ -103,6 +103,26 @@ class LogVerbTest {
   }
 
   @Test
+  void initRefusesAMemberThatHasOrHadALog() throws Exception {
+    open().close();
+    assertThat(run("init", "--work_dir=" + work)).isEqualTo(ExitStatus.CANNOT_RUN.status());
+    assertThat(run("verify", log())).isZero();
+
+    Files.move(Path.of(log()), work.resolve("lost"));
+    assertThat(run("init", "--work_dir=" + work)).isEqualTo(ExitStatus.CANNOT_RUN.status());
+    assertThat(err.toString()).contains("belongs to a log already");
+  }
+
+  @Test
+  void initLeavesANewDirectoryAsTheMastersOwn() {
+    Path fresh = work.resolve("fresh");
+    assertThat(run("init", "--work_dir=" + fresh, "--registry_name=Blue")).isZero();
+    assertThat(run("init", "--work_dir=" + fresh, "--registry_name=Blue")).isZero();
+    assertThat(fresh.toFile().list())
+        .containsExactlyInAnyOrder("master.lock", "replicated_log.+blue.ensemble");
+  }
+
+  @Test
   void recoveringFollowsALink() throws Exception {
     open().close();
     Path link = Files.createSymbolicLink(work.resolve("link"), Path.of(log()));

@@ -50,11 +50,11 @@ class KubernetesManifestTest {
     assertThat(manifest.governingService().getSpec().getPublishNotReadyAddresses()).isTrue();
   }
 
-  @Test
-  void theRestoreFillsTheVolumeOfMemberOneAsItsMasterExpects() throws IOException {
-    KubernetesManifest restore =
-        KubernetesManifest.parse(Files.readString(Path.of("restore.yaml")));
-    V1PersistentVolumeClaim claim = restore.all(V1PersistentVolumeClaim.class).get(0);
+  @ParameterizedTest
+  @ValueSource(strings = {"init.yaml", "restore.yaml"})
+  void aJobFillsTheVolumeOfMemberOneAsItsMasterExpects(String file) throws IOException {
+    KubernetesManifest job = KubernetesManifest.parse(Files.readString(Path.of(file)));
+    V1PersistentVolumeClaim claim = job.all(V1PersistentVolumeClaim.class).get(0);
     V1PersistentVolumeClaim template = manifest.set().getVolumeClaimTemplates().get(0);
     assertThat(claim.getMetadata().getName())
         .isEqualTo(template.getMetadata().getName() + "-registrar-1");
@@ -62,7 +62,7 @@ class KubernetesManifestTest {
         .isEqualTo(manifest.set().getSelector().getMatchLabels());
     assertThat(claim.getSpec()).isEqualTo(template.getSpec());
 
-    V1PodSpec pod = restore.all(V1Job.class).get(0).getSpec().getTemplate().getSpec();
+    V1PodSpec pod = job.all(V1Job.class).get(0).getSpec().getTemplate().getSpec();
     assertThat(pod.getSecurityContext()).isEqualTo(manifest.pod().getSecurityContext());
     V1Container container = pod.getContainers().get(0);
     assertThat(container.getImage()).isEqualTo(manifest.container().getImage());

@@ -92,10 +92,11 @@ class LockLifeCycleTest {
         Registrar.recover(
             memory.open(), RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build())) {
       dead.applyAndWait(
-          edit -> {
-            edit.put(StoredLock.TYPE, new StoredLock("held", "grant", 0));
-            return true;
-          });
+              edit -> {
+                edit.put(StoredLock.TYPE, new StoredLock("held", "grant", 0));
+                return true;
+              })
+          .result();
     }
     memory.cutOff();
     var locks = new RegistrarLockProvider(start(memory));

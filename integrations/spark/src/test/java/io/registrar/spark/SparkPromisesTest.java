@@ -73,12 +73,14 @@ class SparkPromisesTest {
     var options = RegistrarOptions.leading(new MasterInfo("old", "", "", "")).types(List.of(type));
     try (Storage storage = open(RegistryName.DEFAULT);
         Registrar registrar = Registrar.recover(storage, options.build())) {
-      registrar.applyAndWait(
-          edit -> {
-            edit.put(type, APP);
-            return "";
-          },
-          Principal.MASTER);
+      registrar
+          .applyAndWait(
+              edit -> {
+                edit.put(type, APP);
+                return "";
+              },
+              Principal.MASTER)
+          .result();
     }
     try (RecordingMaster master = new RecordingMaster(SparkSettings.read(conf()))) {
       assertThat(master.await("elected").read("app_")).containsExactly(VALUE);

@@ -52,11 +52,13 @@ class StarterSelfStopTest {
         app ->
             registrar -> {
               try (LeaderElector elector = app.context().getBean(LeaderElector.class)) {
-                registrar.applyAndWait(
-                    edit -> {
-                      app.close();
-                      return elector.registrar().isPresent();
-                    });
+                registrar
+                    .applyAndWait(
+                        edit -> {
+                          app.close();
+                          return elector.registrar().isPresent();
+                        })
+                    .result();
               }
             });
     await().atMost(WebInstance.PATIENCE).until(() -> steps.contains("saved"));

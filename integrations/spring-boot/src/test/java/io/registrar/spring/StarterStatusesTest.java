@@ -80,7 +80,7 @@ class StarterStatusesTest {
 
     @PostMapping("/reused")
     Object reused(Registrar registrar) throws Exception {
-      registrar.applyAndWait(RequestKey.of("", "k", "one").once(String.class, edit -> ""));
+      registrar.applyAndWait(RequestKey.of("", "k", "one").once(String.class, edit -> "")).result();
       return registrar
           .applyAndWait(RequestKey.of("", "k", "two").once(String.class, edit -> ""))
           .result();

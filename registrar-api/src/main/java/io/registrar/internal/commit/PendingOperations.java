@@ -65,10 +65,6 @@ final class PendingOperations {
     return operations.isEmpty() && confirmations.isEmpty();
   }
 
-  boolean hasConfirmations() {
-    return !confirmations.isEmpty();
-  }
-
   /** The number of pending operations. */
   int operations() {
     return operations.size();

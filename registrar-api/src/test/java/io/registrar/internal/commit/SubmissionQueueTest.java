@@ -67,7 +67,7 @@ class SubmissionQueueTest {
     assertThat(pending.dequeueOperation(10)).isFalse();
     assertThat(pending.dequeueOperation(9)).isTrue();
     assertThat(pending.dequeueOperation(0)).isFalse();
-    assertThat(pending.hasConfirmations()).isFalse();
+    assertThat(pending.takeConfirmations()).isEmpty();
   }
 
   private boolean offer() {

@@ -251,7 +251,7 @@ class ExpiryTest {
     var options = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).types(List.of(type));
     try (small;
         Registrar registrar = Registrar.recover(small, options.trustedClock(clock).build())) {
-      registrar.applyAndWait(renew("a", "b", "c", "d", "e", "f", "g"));
+      registrar.applyAndWait(renew("a", "b", "c", "d", "e", "f", "g")).result();
       clock.advance(HOUR.multipliedBy(2));
       await().until(() -> registrar.registry().count(type) == 0);
     }

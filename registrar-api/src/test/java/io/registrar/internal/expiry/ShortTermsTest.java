@@ -68,7 +68,7 @@ class ShortTermsTest {
   void aRecordGoesAfterManyTermsThatAreShorterThanItsRetention() throws Exception {
     long written = System.nanoTime();
     try (Registrar first = lead(options(TYPE))) {
-      first.applyAndWait(PUT);
+      first.applyAndWait(PUT).result();
     }
     // Each poll is one term, and each term lasts as long as the pause between two polls.
     Registrar[] leader = {lead(options(TYPE))};
@@ -105,7 +105,7 @@ class ShortTermsTest {
         };
     RecordType<Session> daily = TYPE.expiring(it -> Optional.of(it.at()), Duration.ofDays(1));
     try (Registrar first = lead(options(daily))) {
-      first.applyAndWait(PUT);
+      first.applyAndWait(PUT).result();
     }
     // A term that has saved a moment before its end does not save again.
     Registrar[] leader = {Registrar.recover(watched, options(daily).build())};
@@ -129,12 +129,14 @@ class ShortTermsTest {
     SettableClock clock = new SettableClock(Instant.parse("2030-01-01T00:00:00Z"));
     var limited = options(type).trustedClock(clock).operationLimit(Duration.ofSeconds(1));
     try (Registrar first = lead(limited)) {
-      first.applyAndWait(
-          edit -> {
-            edit.put(type, new Session("a", edit.now()));
-            edit.put(type, new Session("b", edit.now()));
-            return true;
-          });
+      first
+          .applyAndWait(
+              edit -> {
+                edit.put(type, new Session("a", edit.now()));
+                edit.put(type, new Session("b", edit.now()));
+                return true;
+              })
+          .result();
       clock.advance(KEPT.multipliedBy(2));
       await().atMost(LONG).until(first::hasTerminated);
       try (Registrar second = lead(limited)) {
@@ -171,7 +173,7 @@ class ShortTermsTest {
   void theDoubtsOutliveTermsThatKnowNoTypeOrTrustTheirClock() throws Exception {
     RecordType<Session> daily = TYPE.expiring(it -> Optional.of(it.at()), Duration.ofDays(1));
     try (Registrar first = lead(options(daily))) {
-      first.applyAndWait(PUT);
+      first.applyAndWait(PUT).result();
     }
     try (Registrar tool = lead(options())) {
       TopPackage.access().behind(tool).onManualClock().run();
@@ -190,7 +192,7 @@ class ShortTermsTest {
   void aLedgerThatCannotBeReadRefusesNoOperation() throws Exception {
     var damaged = new StoredRecord(TimeLedger.KEY, "nonsense".getBytes(UTF_8));
     try (Registrar registrar = lead(options(TYPE))) {
-      registrar.applyAndWait(PUT);
+      registrar.applyAndWait(PUT).result();
       TopPackage.access()
           .behind(registrar)
           .applyAndWait(
@@ -211,7 +213,7 @@ class ShortTermsTest {
     RecordType<Session> daily = TYPE.expiring(it -> Optional.of(it.at()), Duration.ofDays(1));
     SettableClock clock = new SettableClock(Instant.parse("2030-01-01T00:00:00Z"));
     try (Registrar first = lead(options(daily).clock(clock))) {
-      first.applyAndWait(PUT);
+      first.applyAndWait(PUT).result();
     }
     clock.advance(Duration.ofDays(3));
     try (Registrar second = lead(options(daily).clock(clock))) {
@@ -228,7 +230,7 @@ class ShortTermsTest {
   void aQueueThatCallersKeepFullDoesNotStarveExpiry() throws Exception {
     SettableClock clock = new SettableClock(Instant.parse("2030-01-01T00:00:00Z"));
     try (Registrar registrar = lead(options(TYPE).trustedClock(clock).queueCapacity(1))) {
-      registrar.applyAndWait(PUT);
+      registrar.applyAndWait(PUT).result();
       CountDownLatch running = new CountDownLatch(1);
       CompletableFuture<Boolean> goOn = new CompletableFuture<>();
       registrar.apply(

@@ -73,7 +73,7 @@ class StalledLeaderTest {
 
   @Test
   void aBlockedOperationBeginsTheGraceAnew() throws Exception {
-    registrar.applyAndWait(edit -> block());
+    registrar.applyAndWait(edit -> block()).result();
     assertKeptForOneGrace();
   }
 
@@ -103,7 +103,7 @@ class StalledLeaderTest {
       assertThatThrownBy(this::renew).isInstanceOf(UnreachableException.class);
       memory.reconnect();
       clock.advance(Duration.ofSeconds(1));
-      registrar.applyAndWait(RegistryEdit::fencingToken);
+      registrar.applyAndWait(RegistryEdit::fencingToken).result();
     }
     TopPackage.access().behind(registrar).onManualClock().run();
     assertThat(registrar.registry().count(TYPE)).isZero();
@@ -142,11 +142,13 @@ class StalledLeaderTest {
   }
 
   private void renew() throws Exception {
-    registrar.applyAndWait(
-        edit -> {
-          edit.put(TYPE, new Lease("a", edit.now()));
-          edit.fencingToken(); // commits although the clock has not moved
-          return true;
-        });
+    registrar
+        .applyAndWait(
+            edit -> {
+              edit.put(TYPE, new Lease("a", edit.now()));
+              edit.fencingToken(); // commits although the clock has not moved
+              return true;
+            })
+        .result();
   }
 }

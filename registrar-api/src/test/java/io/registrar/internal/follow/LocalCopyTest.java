@@ -62,11 +62,13 @@ class LocalCopyTest {
     try (Registrar registrar = Registrar.recover(storage, OPTIONS)) {
       for (int i = 0; i < writes; i++) {
         Note note = new Note(prefix + i);
-        registrar.applyAndWait(
-            edit -> {
-              edit.put(Note.TYPE, note);
-              return true;
-            });
+        registrar
+            .applyAndWait(
+                edit -> {
+                  edit.put(Note.TYPE, note);
+                  return true;
+                })
+            .result();
       }
       ForeignCalls calls = TopPackage.access().behind(registrar).calls();
       copy.attach(storage, copy.setup(OPTIONS, OPTIONS.observer(), calls));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.registrar.internal.DecodingFailure;
 import io.registrar.record.JsonCodec;
 import java.time.DayOfWeek;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,7 @@ class MissingClassTest {
   void theCauseNamesTheClassButNoOtherValue(String json, String cause) {
     assertThatThrownBy(
             () -> JsonCodec.of(Job.class).decode(json.replace('\'', '"').getBytes(UTF_8)))
-        .extracting(Unreadable::causeOf)
+        .extracting(DecodingFailure::causeOf)
         .asString()
         .contains(cause)
         .doesNotContain("secret");

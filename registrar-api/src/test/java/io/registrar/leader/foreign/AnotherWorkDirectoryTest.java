@@ -54,7 +54,7 @@ class AnotherWorkDirectoryTest {
       memory.depose();
       until("the next term", () -> ElectorView.of(elector).terms().begun() > 1);
 
-      elector.awaitLead(LONG).applyAndWait(RegistryEdit::fencingToken);
+      elector.awaitLead(LONG).applyAndWait(RegistryEdit::fencingToken).result();
       assertThat(elector.health().explanation()).contains("another directory is now at " + work);
     }
     assertThat(witness).hasContent("foreign");

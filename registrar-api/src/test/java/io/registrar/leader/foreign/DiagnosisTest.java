@@ -99,7 +99,7 @@ class DiagnosisTest {
             elector.warnings().stream()
                 .anyMatch(it -> it.contains("deletedFile") && it.contains("not returned")));
     assertThat(elector.health().isInOrder()).isTrue();
-    elector.registrar().orElseThrow().applyAndWait(RegistryEdit::fencingToken);
+    elector.registrar().orElseThrow().applyAndWait(RegistryEdit::fencingToken).result();
 
     answers.put("deletedFile", () -> Optional.of(Path.of("own.db")));
     until("out of order", () -> elector.health().explanation().contains("own.db has been deleted"));

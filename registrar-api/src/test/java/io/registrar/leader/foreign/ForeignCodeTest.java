@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.DecodingFailure;
 import io.registrar.leader.foreign.Trap.Behaviour;
 import io.registrar.leader.foreign.Trap.Case;
 import io.registrar.leader.foreign.Trap.Phase;
@@ -53,6 +54,9 @@ class ForeignCodeTest {
   private static final Set<Place> MAY_BLOCK =
       Set.of(Place.WATCH_LISTENER, Place.START_LEADING, Place.AWAIT_END);
 
+  /** Stands for the mark of a failure to decode, whose message is not logged. */
+  private static final String UNDECODABLE = "undecodable";
+
   @TempDir private Path work;
   private final Logger library = (Logger) LoggerFactory.getLogger("io.registrar");
   private final Set<String> marksWithStacks = ConcurrentHashMap.newKeySet();
@@ -66,6 +70,9 @@ class ForeignCodeTest {
         protected void append(ILoggingEvent event) {
           String stack = ThrowableProxyUtil.asString(event.getThrowableProxy());
           if (stack.contains("Trap.at")) {
+            if (stack.contains(DecodingFailure.class.getName())) {
+              marksWithStacks.add(UNDECODABLE);
+            }
             Pattern.compile("<[A-Z_ ]+>")
                 .matcher(event.getFormattedMessage() + stack)
                 .results()
@@ -203,8 +210,12 @@ class ForeignCodeTest {
             toldToCaller.getAsBoolean()
                 || master.elector.ended().isDone()
                 || !master.elector.warnings().isEmpty());
+    boolean decodes = one.place() == Place.DECODE || one.place() == Place.ID_FUNCTION;
     LifeCycle.until(
         "the stack in the log",
-        () -> toldToCaller.getAsBoolean() || marksWithStacks.contains(one.mark()));
+        () ->
+            toldToCaller.getAsBoolean()
+                || marksWithStacks.contains(one.mark())
+                || (decodes && marksWithStacks.contains(UNDECODABLE)));
   }
 }

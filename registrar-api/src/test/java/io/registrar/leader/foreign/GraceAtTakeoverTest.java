@@ -144,7 +144,8 @@ class GraceAtTakeoverTest {
                 edit -> {
                   edit.put(LEASES, new Lease("worker", now.minusSeconds(60)));
                   return true;
-                });
+                })
+            .result();
       }
     }
 

@@ -155,7 +155,8 @@ final class LifeCycle implements AutoCloseable {
             edit -> {
               edit.put(TrappedMaster.PLAIN, new Item(id, Optional.empty()));
               return true;
-            });
+            })
+        .result();
   }
 
   @Override

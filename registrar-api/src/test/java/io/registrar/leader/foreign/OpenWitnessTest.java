@@ -51,7 +51,7 @@ class OpenWitnessTest {
       try (LeaderElector elector = master()) {
         Registrar registrar = elector.awaitLead(LONG);
         open = true;
-        registrar.applyAndWait(edit -> edit.fencingToken());
+        registrar.applyAndWait(edit -> edit.fencingToken()).result();
         until("a denial", () -> denials.get() > 0);
       }
       assertThat(waits.lines()).isEmpty();

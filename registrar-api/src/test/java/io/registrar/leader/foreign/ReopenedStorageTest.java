@@ -95,7 +95,7 @@ class ReopenedStorageTest {
               return other.registrar().isPresent();
             });
         Registrar next = other.awaitLead(LONG);
-        next.applyAndWait(put("theirs"));
+        next.applyAndWait(put("theirs")).result();
 
         until("the watch has it", () -> seen.contains("theirs") && watch.trouble().isEmpty());
         assertThat(elector.current(LONG).get(ITEM, "theirs")).isPresent();

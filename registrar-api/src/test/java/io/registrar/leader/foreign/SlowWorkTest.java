@@ -118,7 +118,10 @@ class SlowWorkTest {
         LeaderElector.on("memory", work.resolve("seed"), memory::open)
             .types(TrappedMaster.PLAIN)
             .start()) {
-      earlier.awaitLead(LifeCycle.LONG).applyAndWait(stamping(TrappedMaster.PLAIN, "old", CALLS));
+      earlier
+          .awaitLead(LifeCycle.LONG)
+          .applyAndWait(stamping(TrappedMaster.PLAIN, "old", CALLS))
+          .result();
     }
   }
 
@@ -140,15 +143,15 @@ class SlowWorkTest {
         new HookedMaster(Site.COMMIT, () -> {})
             .start(work.resolve("expiry"), new SharedMemory(), type, it -> it)) {
       Registrar term = elector.awaitLead(LifeCycle.LONG);
-      term.applyAndWait(stamping(type, "dead", DEAD));
-      term.applyAndWait(stamping(type, "living", 5));
+      term.applyAndWait(stamping(type, "dead", DEAD)).result();
+      term.applyAndWait(stamping(type, "living", 5)).result();
       LifeCycle.until(
           "the dead workers' expiry",
           () -> {
             assertThat(term.registry().all(type).filter(it -> it.id().startsWith("living")).count())
                 .as("living workers")
                 .isEqualTo(5);
-            term.applyAndWait(stamping(type, "living", 5));
+            term.applyAndWait(stamping(type, "living", 5)).result();
             requireCalm(elector, term);
             return term.registry().all(type).count() == 5;
           });

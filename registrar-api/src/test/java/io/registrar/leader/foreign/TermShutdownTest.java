@@ -106,15 +106,17 @@ class TermShutdownTest {
     try (LeaderElector leader = start(memory, clock, "first" + way + slow, first)) {
       // awaitLead may return earlier, and a term that ends by then never calls its listener.
       Registrar term = first.own.get(LifeCycle.LONG.toSeconds(), TimeUnit.SECONDS);
-      term.applyAndWait(new AdmitAgent("agent", new AgentInfo("host", 1, Map.of(), Map.of())));
+      term.applyAndWait(new AdmitAgent("agent", new AgentInfo("host", 1, Map.of(), Map.of())))
+          .result();
       LeaderListener second = registrar -> firstHadStopped.complete(first.stopped);
       try (LeaderElector standby = start(memory, clock, "second" + way + slow, second)) {
         // The worker begins only now, because this thread cannot renew while it starts a master.
         term.applyAndWait(
-            edit -> {
-              edit.put(LEASES, new Lease("worker", edit.now()));
-              return true;
-            });
+                edit -> {
+                  edit.put(LEASES, new Lease("worker", edit.now()));
+                  return true;
+                })
+            .result();
         List<LeaderElector> both = List.of(leader, standby);
         renewUntil(both, clock, () -> standby.health().isInOrder());
         boolean holds = slow.name().startsWith("HOLD") && leader.holdLead().isPresent();

@@ -5,6 +5,7 @@ import io.javalin.http.Handler;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
@@ -14,22 +15,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves reads from the leader's registry or a standby's copy. Responses from a copy report its age
- * in the header {@code Age} (in seconds, as for any cache) and in the field {@code ageMillis}.
+ * Serves reads from the leader's registry or a standby's copy. A standby, and a leader that cannot
+ * confirm its lead, report the records' age in the header {@code Age} (in seconds, as for any
+ * cache) and in the field {@code ageMillis}.
  */
 public record ReadSource(Leader leader) {
   private static final String AGE = ReadSource.class.getName();
 
-  /** Returns the registry and, if it is a copy, adds its age to the response. */
+  /** Returns the registry and, if it may be stale, adds its age to the response. */
   public Registry registry(Context ctx) {
     Optional<Registrar> registrar = leader.registrar();
     if (registrar.isPresent()) {
+      confirm(registrar.get()).ifPresent(age -> reportAge(ctx, age));
       return registrar.get().registry();
     }
     try {
       RegistryCopy copy = leader.standby().orElseThrow(NotLeadingException::new).copy();
-      ctx.attribute(AGE, copy.age());
-      ctx.header("Age", Long.toString(copy.age().toSeconds()));
+      reportAge(ctx, copy.age());
       return copy.registry();
     } catch (UnavailableException e) {
       Optional<String> lost = new StorageInfo(leader).lostDisks();
@@ -46,6 +48,20 @@ public record ReadSource(Leader leader) {
     }
   }
 
+  private static Optional<Duration> confirm(Registrar registrar) {
+    try {
+      return TopPackage.access().behind(registrar).commits.confirmOrAge();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw RequestException.plain(503, "this master is stopping");
+    }
+  }
+
+  private static void reportAge(Context ctx, Duration age) {
+    ctx.attribute(AGE, age);
+    ctx.header("Age", Long.toString(age.toSeconds()));
+  }
+
   /** A route without parameters that sends all records of a type, as the given field. */
   public <V> Handler listing(RecordType<V> type, String field) {
     return ctx -> {
@@ -55,7 +71,7 @@ public record ReadSource(Leader leader) {
     };
   }
 
-  /** The age of the copy that serves this request; empty on the leader. */
+  /** The age of the records that serve this request; empty if they are current. */
   public static Optional<Duration> age(Context ctx) {
     return Optional.ofNullable(ctx.attribute(AGE));
   }

@@ -3,8 +3,8 @@ package io.registrar.admin.internal.repair;
 import io.registrar.Refusal;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.Causes;
+import io.registrar.internal.DecodingFailure;
 import io.registrar.internal.edit.SpareCopy;
-import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
@@ -48,7 +48,7 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
           known.codec() instanceof JsonCodec && isForANull(e)
               ? withMessage(NullFields.explain(value), e)
               : Causes.message(e);
-      return Optional.of(what + " (" + Unreadable.causeOf(e) + ")");
+      return Optional.of(what + " (" + DecodingFailure.causeOf(e) + ")");
     }
   }
 

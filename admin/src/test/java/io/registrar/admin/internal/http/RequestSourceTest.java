@@ -8,6 +8,7 @@ import io.registrar.admin.internal.access.Authenticator;
 import io.registrar.admin.internal.access.Authorizer;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.EmbedderOptions;
+import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.spi.OptionSpelling;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -104,7 +105,8 @@ class RequestSourceTest {
       throws Exception {
     var authorizer = new Authorizer(rules);
     var access = new AccessFilter(logins, authorizer, rules);
-    var origins = new CrossOriginFilter(rules, authorizer);
+    ListenFlags listen = EmbedderOptions.read(Map.of(), OptionSpelling.KEYS, List.of()).listen();
+    var origins = new CrossOriginFilter(rules, listen, authorizer);
     origins.setHandler(
         new Handler.Abstract() {
           @Override

@@ -135,12 +135,14 @@ class SyncsTest {
   }
 
   private static void commitAnEntry(Registrar registrar) throws Exception {
-    registrar.applyAndWait(
-        edit -> {
-          edit.put(NOTES, new Note("key" + registrar.registry().version()));
-          edit.audit("set", NOTES, "key", "to a value");
-          return "";
-        },
-        Principal.MASTER);
+    registrar
+        .applyAndWait(
+            edit -> {
+              edit.put(NOTES, new Note("key" + registrar.registry().version()));
+              edit.audit("set", NOTES, "key", "to a value");
+              return "";
+            },
+            Principal.MASTER)
+        .result();
   }
 }

@@ -57,6 +57,8 @@ record MySqlProbe(MySqlUrl url, MySqlDriver driver) {
 
   /** Changes nothing outside the session. */
   ServerState setUp(Connection connection) throws SQLException {
+    // Vitess names itself at login, but may pass a query for variables on to a real MySQL.
+    MySqlSettings.requireGenuine(connection.getMetaData().getDatabaseProductVersion());
     try (Statement statement = connection.createStatement()) {
       MySqlVariables server = MySqlVariables.read(statement);
       new MySqlSettings(server).requireKnown();

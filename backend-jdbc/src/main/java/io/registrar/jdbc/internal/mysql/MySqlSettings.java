@@ -2,6 +2,7 @@ package io.registrar.jdbc.internal.mysql;
 
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.Limits;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,12 +18,19 @@ record MySqlSettings(MySqlVariables server) {
 
   private static final int MIB = 1 << 20;
 
+  /** Refuses the engines that pass for MySQL, but commit differently. */
+  static void requireGenuine(String version) throws UnfitServerException {
+    for (String lookalike : List.of("TiDB", "Vitess")) {
+      if (version.contains(lookalike)) {
+        throw UnfitServerException.untested(lookalike, version);
+      }
+    }
+  }
+
   /** Refuses a server that might not understand the statements of a login. */
   void requireKnown() throws UnfitServerException {
     String version = server.get("version");
-    if (version.contains("TiDB")) {
-      throw UnfitServerException.untested("TiDB", version);
-    }
+    requireGenuine(version);
     if (version.matches(
         server.isMariaDb()
             ? "(\\d|10\\.(\\d|10))\\..*"

@@ -102,7 +102,7 @@ class MySqlSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"8.0.36-TiDB-v8.5.0", "5.7.44-log", "10.6.21-MariaDB"})
+  @ValueSource(strings = {"8.0.36-TiDB-v8.5.0", "8.0.40-Vitess", "5.7.44-log", "10.6.21-MariaDB"})
   void anUntestedVersionIsRefused(String version) {
     assertThatThrownBy(
             new MySqlSettings(new MySqlVariables(Map.of("version", version)))::requireKnown)

@@ -41,8 +41,11 @@ final class EnsembleFile implements EnsembleMemory {
   /** This member's listening address. */
   private static final String LISTENED = "listened";
 
+  /** See {@link FoundingPermission}. */
+  private static final String MAY_FOUND = "may_found";
+
   private final Path file;
-  private final LogOptions.Beginning beginning;
+  private final boolean mayFound;
   private String written;
   private final Optional<EnsembleId> ensemble;
   private final Map<MemberId, Optional<AddressBook.DatedAddress>> members;
@@ -55,12 +58,14 @@ final class EnsembleFile implements EnsembleMemory {
   private EnsembleFile(Path file, LogOptions.Beginning beginning, String written)
       throws IOException {
     this.file = file;
-    this.beginning = beginning;
     this.written = written;
     Properties read = new Properties();
     try {
       read.load(new StringReader(written));
       this.ensemble = Optional.ofNullable(read.getProperty("ensemble")).map(EnsembleFile::ensemble);
+      this.mayFound =
+          beginning == LogOptions.Beginning.ALLOWED
+              || (beginning == LogOptions.Beginning.IF_PERMITTED && read.containsKey(MAY_FOUND));
       this.members = members(read);
       this.givenBefore = givenBefore(read);
       this.listenedBefore =
@@ -164,8 +169,11 @@ final class EnsembleFile implements EnsembleMemory {
 
   @Override
   public Damage damageIfEmpty() {
-    boolean fresh = ensemble.isEmpty() && beginning == LogOptions.Beginning.ALLOWED;
-    return fresh ? Damage.none() : Damage.lost(ensemble);
+    return ensemble.isEmpty() && mayFound ? Damage.none() : Damage.lost(ensemble);
+  }
+
+  void permitFounding() throws IOException {
+    replace("# Written by 'registrar log init'. Do not edit or copy.\n" + MAY_FOUND + "=true\n");
   }
 
   @Override

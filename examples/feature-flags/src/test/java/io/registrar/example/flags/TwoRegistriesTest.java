@@ -74,7 +74,7 @@ class TwoRegistriesTest {
   private static void addsOnlyItsOwn(CompletableFuture<Registrar> led, String name, int run)
       throws Exception {
     Registrar registrar = led.get(1, TimeUnit.MINUTES);
-    registrar.applyAndWait(new SetFlag(new Flag(name + run, name)), Principal.MASTER);
+    registrar.applyAndWait(new SetFlag(new Flag(name + run, name)), Principal.MASTER).result();
     assertThat(registrar.registry().all(Flag.TYPE).map(Flag::value))
         .hasSize(run + 1)
         .containsOnly(name);

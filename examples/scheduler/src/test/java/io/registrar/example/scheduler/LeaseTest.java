@@ -88,7 +88,7 @@ class LeaseTest {
     SharedMemory link = memory.link();
     Client client = new Client();
     try (LeaderElector first = start(link, work.resolve("1"))) {
-      first.awaitLead(SOON).applyAndWait(LeaseTest::submit);
+      first.awaitLead(SOON).applyAndWait(LeaseTest::submit).result();
       try (LeaderElector second = start(memory, work.resolve("2"))) {
         second.current(SOON);
         try (Watch watch = client.follow(first)) {
@@ -96,7 +96,7 @@ class LeaseTest {
         }
         link.cutOff();
         memory.letLeaseRunOut();
-        second.awaitLead(SOON).applyAndWait(new LeaseJob("ann"));
+        second.awaitLead(SOON).applyAndWait(new LeaseJob("ann")).result();
         try (Watch watch = client.follow(second)) {
           assertThat(client.applied.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
         }
@@ -110,7 +110,7 @@ class LeaseTest {
       throws Exception {
     Client client = new Client();
     try (LeaderElector master = start(new SharedMemory(), work)) {
-      master.awaitLead(SOON).applyAndWait(LeaseTest::submit);
+      master.awaitLead(SOON).applyAndWait(LeaseTest::submit).result();
       try (Watch watch = client.follow(master)) {
         assertThat(client.applied.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
       }

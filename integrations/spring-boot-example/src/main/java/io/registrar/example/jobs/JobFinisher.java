@@ -29,7 +29,7 @@ class JobFinisher {
             .limit(AT_A_TIME)
             .toList();
     if (!waiting.isEmpty()) {
-      registrar.applyAndWait(edit -> finish(waiting, edit));
+      registrar.applyAndWait(edit -> finish(waiting, edit)).result();
     }
   }
 

@@ -29,10 +29,11 @@ class JobReadsTest {
               .build();
       try (Registrar next = Registrar.recover(memory.open(), options)) {
         next.applyAndWait(
-            edit -> {
-              edit.put(Job.TYPE, job);
-              return true;
-            });
+                edit -> {
+                  edit.put(Job.TYPE, job);
+                  return true;
+                })
+            .result();
       }
       JobController controller = new JobController(deposed);
       if (listed) {

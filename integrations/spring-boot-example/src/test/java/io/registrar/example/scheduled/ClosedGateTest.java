@@ -94,10 +94,11 @@ class ClosedGateTest {
         run.unlock();
         await().atMost(ofMinutes(1)).until(() -> post(base + "/quick").join() == 503);
         term.applyAndWait(
-            edit -> {
-              edit.put(LEASES, new Lease("worker", edit.now()));
-              return true;
-            });
+                edit -> {
+                  edit.put(LEASES, new Lease("worker", edit.now()));
+                  return true;
+                })
+            .result();
 
         await()
             .during(ofSeconds(6))

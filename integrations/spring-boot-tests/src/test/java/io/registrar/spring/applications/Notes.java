@@ -30,11 +30,13 @@ class Notes {
 
   @PostMapping("/note")
   void write(Registrar registrar) throws Exception {
-    registrar.applyAndWait(
-        edit -> {
-          edit.put(TYPE, new Note("first"));
-          return "written";
-        });
+    registrar
+        .applyAndWait(
+            edit -> {
+              edit.put(TYPE, new Note("first"));
+              return "written";
+            })
+        .result();
   }
 
   @GetMapping("/note")

@@ -54,12 +54,14 @@ final class RegistrarWarmUp {
         RegistrarOptions.leading(options.master()).types(options.types()).build();
     try (Storage storage = new SharedMemory().open();
         Registrar registrar = takeOver(storage, throwaway)) {
-      registrar.applyAndWait(
-          edit -> {
-            edit.audit("rehearsal", MasterInfo.TYPE, MasterInfo.LEADING, "");
-            return edit.get(MasterInfo.TYPE, MasterInfo.LEADING);
-          },
-          Principal.MASTER);
+      registrar
+          .applyAndWait(
+              edit -> {
+                edit.audit("rehearsal", MasterInfo.TYPE, MasterInfo.LEADING, "");
+                return edit.get(MasterInfo.TYPE, MasterInfo.LEADING);
+              },
+              Principal.MASTER)
+          .result();
       TopPackage.access().behind(registrar).handedOut();
       listener.rehearse(registrar);
     }

@@ -2,6 +2,7 @@ package io.registrar.leader.internal.storage;
 
 import io.registrar.disk.DurableNames;
 import io.registrar.internal.GarbledPaths;
+import io.registrar.internal.OddPaths;
 import io.registrar.internal.StorageLocation;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.IncompatibleException;
@@ -38,6 +39,7 @@ public record NamedStorage(StorageLocation location)
       OptionSpelling spelling) {
     var settings = StorageSettings.read(provider, registry, work, given, spelling);
     if (!provider.name().equals("in_memory")) {
+      OddPaths.check(work);
       GarbledPaths.check(work); // without an elector, one in use may have no witness
     }
     return new NamedStorage(new StorageLocation(provider, settings));

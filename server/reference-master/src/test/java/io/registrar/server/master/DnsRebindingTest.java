@@ -11,38 +11,40 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * A name that a stranger has point at this machine opens nothing, where the master knows its own.
- */
+/** A name that a stranger has pointed at this machine opens nothing. */
 class DnsRebindingTest {
-  @AutoClose private static RunningMaster master;
+  @AutoClose private static RunningMaster listed;
+  @AutoClose private static RunningMaster plain;
 
   @BeforeAll
   static void start() throws Exception {
-    master =
-        RunningMaster.start(
-            StorageCatalog.discover(),
-            "--registry=in_memory",
-            "--http_hosts=ops.example,localhost");
+    StorageCatalog catalog = StorageCatalog.discover();
+    listed = RunningMaster.start(catalog, "--registry=in_memory", "--http_hosts=ops.example");
+    plain = RunningMaster.start(catalog, "--registry=in_memory", "--hostname=m1.example");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "evil.example:80,421",
-    "127.0.0.1.evil.example,421",
-    "ops.example,200",
-    "OPS.example:443,200",
-    "localhost:5050,200",
-    "127.0.0.1:5050,200",
-    "[::1]:5050,200",
+    "evil.example:80,421,421",
+    "127.0.0.1.evil.example,421,421",
+    "ops.example,200,421",
+    "OPS.example:443,200,421",
+    "M1.example:5050,421,200",
+    "localhost:5050,200,200",
+    "127.0.0.1:5050,200,200",
+    "[::1]:5050,200,200",
   })
-  void aMasterAnswersToItsOwnNames(String host, int status) throws IOException {
+  void aMasterAnswersToItsOwnNames(String host, int withList, int without) throws IOException {
+    assertThat(ask(listed, host)).startsWith("HTTP/1.1 " + withList + " ");
+    assertThat(ask(plain, host)).startsWith("HTTP/1.1 " + without + " ");
+  }
+
+  private static String ask(RunningMaster master, String host) throws IOException {
     String request = "GET /agents HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
     try (Socket socket = new Socket(master.address().getHost(), master.address().getPort())) {
       socket.setSoTimeout(30_000);
       socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(answer).startsWith("HTTP/1.1 " + status + " ");
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 }

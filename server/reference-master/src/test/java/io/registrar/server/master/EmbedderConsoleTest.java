@@ -64,7 +64,7 @@ class EmbedderConsoleTest {
       Map<String, String> admin =
           Map.of("port", "0", "credentials", credentials.toString(), "private_kinds", "secret");
       String console = AdminServer.start(elector, admin).address() + "/#/";
-      led.get().applyAndWait(fill(), Principal.MASTER);
+      led.get().applyAndWait(fill(), Principal.MASTER).result();
       browser.sendWith(Map.of("Authorization", keys.header("reader").orElseThrow()));
 
       browser.open(console);
@@ -95,7 +95,7 @@ class EmbedderConsoleTest {
             edit.put(JOB, new Job(MARKUP, 7));
             return "";
           };
-      led.get().applyAndWait(change, Principal.MASTER);
+      led.get().applyAndWait(change, Principal.MASTER).result();
       browser.awaitText("\"size\": 7\n");
 
       Map.of(

@@ -34,6 +34,12 @@ final class FaultyProvider implements StorageProvider {
 
   private final StorageProvider memory = new InMemoryStorageProvider();
   private final AtomicReference<Fault> fault = new AtomicReference<>(NONE);
+  private final AtomicReference<Fault> confirming = new AtomicReference<>(NONE);
+
+  /** From now on this happens before each confirmation of the lead. */
+  void injectInConfirmations(Fault next) {
+    confirming.set(next);
+  }
 
   /** From now on this happens before each commit, and each change of format. */
   void inject(Fault next) {
@@ -108,6 +114,12 @@ final class FaultyProvider implements StorageProvider {
     public long commit(Batch batch, Duration timeout) throws StorageException {
       fault.get().inject();
       return super.commit(batch, timeout);
+    }
+
+    @Override
+    public void confirm(Duration timeout) throws StorageException {
+      confirming.get().inject();
+      super.confirm(timeout);
     }
 
     /** A fault may wait, and react to an interrupt. */

@@ -209,7 +209,10 @@ class HttpConformanceTest {
   private String raw(String head, String body) throws IOException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
     String rest =
-        "Host: a\r\nConnection: close\r\nContent-Length: " + bytes.length + "\r\n\r\n" + body;
+        "Host: localhost\r\nConnection: close\r\nContent-Length: "
+            + bytes.length
+            + "\r\n\r\n"
+            + body;
     try (Socket socket = new Socket(master.address().getHost(), master.address().getPort())) {
       socket.setSoTimeout(30_000);
       socket.getOutputStream().write((head + rest).getBytes(StandardCharsets.UTF_8));

@@ -10,7 +10,6 @@ import io.registrar.record.MasterInfo;
 import io.registrar.server.master.flag.FlagReader;
 import io.registrar.server.master.flag.MasterFlags;
 import io.registrar.spi.StorageCatalog;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,7 +22,7 @@ class HttpWarmUpTest {
         new FlagReader(StorageCatalog.discover())
             .read(
                 new String[] {"--registry=in_memory", "--ip=192.0.2.1", "--registry_strict=true"},
-                Map.of())
+                RunningMaster.NO_LOGINS)
             .orElseThrow();
     MasterInfo self = new MasterInfo("m1", "localhost", "http://127.0.0.1:5050", "");
     try (Registrar registrar =

@@ -41,7 +41,7 @@ final class InspectedMaster implements AutoCloseable {
             .map(it -> "--" + it.getKey() + "=" + it.getValue())
             .toArray(String[]::new);
     var catalog = StorageCatalog.of(List.of(new ElectingProvider(), new InMemoryStorageProvider()));
-    flags = new FlagReader(catalog).read(arguments, Map.of()).orElseThrow();
+    flags = new FlagReader(catalog).read(arguments, RunningMaster.NO_LOGINS).orElseThrow();
     injector = Guice.createInjector(new MasterModule(flags));
     master = injector.getInstance(Master.class);
     try {

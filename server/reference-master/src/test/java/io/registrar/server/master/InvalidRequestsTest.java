@@ -65,7 +65,7 @@ class InvalidRequestsTest {
   @Test
   void aBodyThatIsTooLargeIsRefused() throws IOException {
     String request =
-        "PUT /agents/wrong HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
+        "PUT /agents/wrong HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n"
             + "Content-Length: 2097153\r\n\r\n";
     try (Socket socket = new Socket(master.address().getHost(), master.address().getPort())) {
       socket.setSoTimeout(30_000);
@@ -103,8 +103,8 @@ class InvalidRequestsTest {
   @ValueSource(
       strings = {
         "NONSENSE\r\n\r\n",
-        "GET /agents/%zz HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n",
-        "PUT /agents/q HTTP/1.1\r\nHost: a\r\nContent-Length: 99\r\n\r\n{\"hostname\""
+        "GET /agents/%zz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n",
+        "PUT /agents/q HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99\r\n\r\n{\"hostname\""
       })
   void aRequestThatIsBrokenIsRefusedInTheSameShape(String request) throws IOException {
     try (Socket socket = new Socket(master.address().getHost(), master.address().getPort())) {

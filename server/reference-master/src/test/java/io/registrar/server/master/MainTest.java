@@ -62,6 +62,7 @@ class MainTest {
             "--port=0",
             "--flags_file=" + flags,
             "--credentials=" + credentials);
+    builder.environment().putAll(RunningMaster.NO_LOGINS);
     // Under nohup every child inherits that the signal is ignored, and no shell can undo that.
     if (new ProcessBuilder("sh", "-c", "kill -HUP $$").start().waitFor() == 0) {
       builder.command().addAll(0, List.of("env", "--default-signal=HUP"));
@@ -153,29 +154,6 @@ class MainTest {
         assertThat(said().contains("<3>")).isEqualTo(own);
       }
     }
-  }
-
-  @Test
-  void repeatedFlagsAreNamedWithTheirLinesAndNoValue() throws Exception {
-    String text =
-        """
-        jdbc_url=jdbc:postgresql://db/r?password=secret
-        --jdbc-url = jdbc:postgresql://db/r?password=secret2
-        jdbc_url=
-        quorum=1
-        log_quorum=1
-        port=1
-        port=2
-        log_level=error
-        """;
-    Path file = Files.writeString(directory.resolve("flags"), text);
-    // The warnings must get out even if the master ends at once.
-    assertThat(start("--flags_file=" + file, "--port=0", "--registry=none").waitFor()).isNotZero();
-    assertThat(said().replace(" of " + file, ""))
-        .contains("jdbc_url is on line 1 and on line 2 and on line 3; only line 1 counts")
-        .contains("log_quorum is on line 4 and on line 5; only line 4 counts")
-        .contains("port is on line 6 and on line 7; none of them counts")
-        .doesNotContain("secret", "log_level");
   }
 
   @Test

@@ -73,9 +73,18 @@ class MoveTest {
   }
 
   @Test
-  void aChangeOfNameIsAnnouncedAndIsAmongTheFlags() throws Exception {
+  void aMoveKeepsTheName() throws Exception {
     try (RunningMaster master = start(directory, "--registry_name=jobs").awaitLeads()) {
       assertThat(migrate(master, "'registry':'leveldb'"))
+          .contains("--registry=leveldb --registry_name=jobs")
+          .doesNotContain("name changes");
+    }
+  }
+
+  @Test
+  void aChangeOfNameIsAnnouncedAndIsAmongTheFlags() throws Exception {
+    try (RunningMaster master = start(directory, "--registry_name=jobs").awaitLeads()) {
+      assertThat(migrate(master, "'registry':'leveldb','registryName':'registry'"))
           .containsSubsequence(
               "from 'jobs' to 'registry'",
               "records were moved",

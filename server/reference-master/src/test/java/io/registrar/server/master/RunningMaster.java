@@ -28,6 +28,13 @@ final class RunningMaster implements AutoCloseable {
       "{\"hostname\":\"h1\",\"port\":5051,\"attributes\":{\"rack\":\"r1\"},"
           + "\"resources\":{\"cpus\":4,\"mem\":1024.5}}";
 
+  /** An environment that chooses an open port, unless a flag says otherwise. */
+  static final Map<String, String> NO_LOGINS =
+      Map.of(
+          "REGISTRAR_AUTHENTICATE_AGENTS", "false",
+          "REGISTRAR_AUTHENTICATE_HTTP_READONLY", "false",
+          "REGISTRAR_AUTHENTICATE_HTTP_READWRITE", "false");
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Master master;
@@ -62,7 +69,7 @@ final class RunningMaster implements AutoCloseable {
       throws CannotStartException, UsageException {
     Injector injector =
         Guice.createInjector(
-            new MasterModule(new FlagReader(catalog).read(flags, Map.of()).orElseThrow()));
+            new MasterModule(new FlagReader(catalog).read(flags, NO_LOGINS).orElseThrow()));
     Master master = injector.getInstance(Master.class);
     try {
       return new RunningMaster(

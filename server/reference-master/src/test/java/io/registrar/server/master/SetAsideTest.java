@@ -1,5 +1,6 @@
 package io.registrar.server.master;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,13 +9,15 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.internal.leading.TopPackage;
 import io.registrar.record.MasterInfo;
-import io.registrar.record.RecordType;
+import io.registrar.spi.RecordKey;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
+import io.registrar.spi.StoredRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,12 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class SetAsideTest {
-  /** An agent as some other program may have written it. */
-  private record Foreign(String id, String state) {}
-
-  private static final RecordType<Foreign> FOREIGN =
-      RecordType.json("agent", Foreign.class, Foreign::id);
-
   @TempDir private Path work;
 
   @Test
@@ -67,6 +64,7 @@ class SetAsideTest {
     }
   }
 
+  /** Stores an agent as some other program may have written it. A put would refuse it. */
   private void writeForeign(String id) throws Exception {
     StorageProvider provider = StorageCatalog.discover().named("leveldb");
     RegistrarOptions options =
@@ -76,12 +74,16 @@ class SetAsideTest {
     StorageSettings settings = StorageSettings.read(provider, RegistryName.DEFAULT, work, Map.of());
     try (Storage storage = provider.open(settings, Duration.ofSeconds(10));
         Registrar registrar = Registrar.recover(storage, options)) {
-      registrar.applyAndWait(
-          edit -> {
-            edit.put(FOREIGN, new Foreign(id, "PAUSED"));
-            return id;
-          },
-          Principal.MASTER);
+      byte[] value = ("{\"id\":\"" + id + "\",\"state\":\"PAUSED\"}").getBytes(UTF_8);
+      TopPackage.access()
+          .behind(registrar)
+          .applyAndWait(
+              draft -> {
+                draft.putStored(new StoredRecord(new RecordKey("agent", id), value));
+                return id;
+              },
+              Principal.MASTER)
+          .result();
     }
   }
 

@@ -33,7 +33,6 @@ import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -174,7 +173,9 @@ class TlsTest {
       "--registry=in_memory", "--ip=0.0.0.0", "--hostname=m1.example", "--http_hosts=proxy"
     };
     MasterFlags read =
-        new FlagReader(StorageCatalog.discover()).read(flags, Map.of()).orElseThrow();
+        new FlagReader(StorageCatalog.discover())
+            .read(flags, RunningMaster.NO_LOGINS)
+            .orElseThrow();
     assertThat(read.admin().listen().canBeFound()).isTrue();
     assertThat(read.admin().listen().advertised(URI.create("http://0.0.0.0:5050")))
         .hasToString("http://m1.example:5050");
@@ -195,7 +196,9 @@ class TlsTest {
       certificates.flag("tls_key", "master-1.key")
     };
     MasterFlags read =
-        new FlagReader(StorageCatalog.discover()).read(flags, Map.of()).orElseThrow();
+        new FlagReader(StorageCatalog.discover())
+            .read(flags, RunningMaster.NO_LOGINS)
+            .orElseThrow();
     Injector injector = Guice.createInjector(new MasterModule(read.forWarmUp()));
     try (HttpServer server =
         injector.getInstance(AdminPort.class).server(injector.getInstance(Extension.class))) {

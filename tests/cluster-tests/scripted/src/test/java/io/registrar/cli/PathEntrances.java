@@ -55,7 +55,13 @@ public final class PathEntrances {
               .read(new String[] {"--work_dir=" + path}, Map.of());
       case "inspect" -> command("history", "--registry=leveldb", "--work_dir=" + path);
       case "restore" ->
-          command("snapshot", "restore", "/dev/null", "--registry=leveldb", "--work_dir=" + path);
+          command(
+              "snapshot",
+              "restore",
+              "/dev/null",
+              "--registry_name=registry",
+              "--registry=leveldb",
+              "--work_dir=" + path);
       case "verify" -> command("snapshot", "verify", path.toString(), "--help");
       case "tck_files" -> command("tck", "--files=" + path, "--help");
       default -> throw new AssertionError(entrance);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.Outcome;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
@@ -198,12 +199,14 @@ class AnotherDirectoryTest {
   /** One small record for each write, and a large one that is overwritten. */
   private static void put(Registrar registrar, String id, String ballast)
       throws RegistrarException, InterruptedException {
-    registrar.applyAndWait(
-        edit -> {
-          edit.put(NOTE, new Note(id, ""));
-          edit.put(NOTE, new Note("ballast", ballast));
-          return id;
-        });
+    Outcome<String> outcome =
+        registrar.applyAndWait(
+            edit -> {
+              edit.put(NOTE, new Note(id, ""));
+              edit.put(NOTE, new Note("ballast", ballast));
+              return id;
+            });
+    assertThat(outcome).isNotInstanceOf(Outcome.Refused.class);
   }
 
   /** Returns what is at the path afterwards. */

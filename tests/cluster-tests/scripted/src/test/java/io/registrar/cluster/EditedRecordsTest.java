@@ -169,7 +169,7 @@ class EditedRecordsTest {
     startOn(flags(server, url));
     sql(server, url, DELETE);
     String anew = flags(server, managedDatabase(server));
-    shell.set("NEW", anew);
+    shell.set("NEW", anew + " --registry_name=registry");
     return anew;
   }
 

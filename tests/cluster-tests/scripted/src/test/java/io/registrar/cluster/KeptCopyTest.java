@@ -43,7 +43,9 @@ class KeptCopyTest {
       assertThat(shell.run(page.first("/watch"))).doesNotContain("STOP");
       shell.run(page.first("copy.snapshot"));
       masters.stop(1);
-      shell.run("registrar snapshot restore copy.snapshot --replace " + restored);
+      shell.run(
+          "registrar snapshot restore copy.snapshot --replace --registry_name=registry "
+              + restored);
       masters.start(1, Disk.KEPT, "--registry=leveldb").leading();
       assertThat(masters.admit("later")).isTrue();
       masters.stop(1);

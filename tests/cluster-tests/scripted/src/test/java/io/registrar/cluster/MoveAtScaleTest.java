@@ -87,7 +87,9 @@ class MoveAtScaleTest {
         assertSameRecords(old.read(LIFE), to);
       }
       Place copy = empty(provider);
-      run(COMMAND, copy.flagsAfter("snapshot", "restore", file.toString()));
+      run(
+          COMMAND,
+          copy.flagsAfter("snapshot", "restore", file.toString(), "--registry_name=registry"));
       assertSameRecords(SnapshotFile.open(file), copy);
       from = to;
     }
@@ -218,17 +220,20 @@ class MoveAtScaleTest {
         Registrar registrar = Registrar.recover(storage, options)) {
       for (int batch = 0; batch < AGENTS / BATCH; batch++) {
         String rack = "rack-" + batch;
-        registrar.applyAndWait(
-            edit -> {
-              for (int i = 0; i < BATCH; i++) {
-                String id = rack + "-" + i;
-                edit.put(
-                    Agent.TYPE,
-                    Agent.registered(id, new AgentInfo(id, 5051, Map.of("rack", rack), Map.of())));
-              }
-              return BATCH;
-            },
-            Principal.MASTER);
+        registrar
+            .applyAndWait(
+                edit -> {
+                  for (int i = 0; i < BATCH; i++) {
+                    String id = rack + "-" + i;
+                    edit.put(
+                        Agent.TYPE,
+                        Agent.registered(
+                            id, new AgentInfo(id, 5051, Map.of("rack", rack), Map.of())));
+                  }
+                  return BATCH;
+                },
+                Principal.MASTER)
+            .result();
       }
     }
     return first;

@@ -1,5 +1,6 @@
 package io.registrar.server.master.flag;
 
+import io.registrar.admin.internal.config.AccessFlags;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.internal.GarbledPaths;
 import io.registrar.internal.LocationFlags;
@@ -117,6 +118,7 @@ public final class FlagReader {
 
   private MasterFlags assemble(FlagTexts texts) throws UsageException {
     try {
+      AccessFlags.requireChoiceOfLogins(texts);
       StorageProvider storage = catalog.named(texts.get(MasterFlags.REGISTRY));
       WorkDirectory directory =
           texts

@@ -48,6 +48,47 @@ class FlagReaderTest {
     assertThat(flags.unknownAgents()).isEqualTo(RegisterAgent.Unknown.ADMIT);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--ip=0.0.0.0", "--ip=10.0.0.1", "--credentials=c", "--tls_ca=ca.pem"})
+  void anExposedPortNeedsAChoiceOfLogins(String flag) {
+    assertThatThrownBy(() -> read("--registry=in_memory", flag, "--authenticate_agents=false"))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContainingAll(
+            "authenticate_agents=false\n",
+            "authenticate_http_readonly=true\n",
+            "authenticate_http_readwrite=true\n");
+  }
+
+  @Test
+  void aPublicPortMayBeLeftOpenOnPurpose() throws UsageException {
+    MasterFlags flags =
+        read(
+            "--registry=in_memory",
+            "--ip=10.0.0.1",
+            "--authenticate_agents=false",
+            "--authenticate_http_readonly=false",
+            "--authenticate_http_readwrite=false");
+    assertThat(flags.admin().access().enforced()).isEmpty();
+  }
+
+  @Test
+  void twoValuesOfAFlagAreRefusedByTheirLines() throws Exception {
+    Path file = Files.writeString(directory.resolve("flags"), "work_dir=/one\n--work-dir = /two\n");
+    assertThatThrownBy(() -> read("--registry=in_memory", "--flags_file=" + file))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContainingAll("work_dir has different values", "line 1", "line 2")
+        .hasMessageNotContainingAny("/one", "/two");
+  }
+
+  @Test
+  void aRepeatedFlagIsHarmlessIfItIsEqualOrOverridden() throws Exception {
+    String text = "port=1\nport=2\nwork_dir=/w\n--work-dir = /w\n";
+    Path file = Files.writeString(directory.resolve("flags"), text);
+    MasterFlags flags = read("--registry=in_memory", "--port=3", "--flags_file=" + file);
+    assertThat(flags.admin().listen().port()).isEqualTo(3);
+    assertThat(flags.workDirectory().path()).isEqualTo(Path.of("/w"));
+  }
+
   @Test
   void theOperationLimitIsParsed() throws UsageException {
     assertThat(read("--registry=in_memory", "--registry_operation_limit=1mins").operationLimit())

@@ -11,10 +11,6 @@ import java.util.TreeMap;
 /**
  * Checks that one order of the writes explains all that was seen. Each write stores its own
  * position, so there is no order to search for: the checker replays the one that was shown.
- *
- * <p>A refusal commits nothing, so a deposed leader may refuse by an old state, just as it may
- * serve an old read. The checker demands only that the state is a true one, and includes what that
- * master had acknowledged.
  */
 final class Checker {
   private final List<Call> calls;
@@ -49,6 +45,7 @@ final class Checker {
     checkRealTime();
     checkSightings(last);
     CurrentReadRules rules = new CurrentReadRules(calls);
+    calls.forEach(rules::checkRefusal);
     for (CurrentRead read : reads) {
       read.state().ifPresent(state -> requireTrue(state, read, last));
       rules.check(read);
@@ -136,35 +133,17 @@ final class Checker {
     }
   }
 
-  /**
-   * A write comes after all that were acknowledged before it began. A refusal commits nothing, so a
-   * deposed leader may give it; it comes after all that the same master had acknowledged.
-   */
+  /** A write comes after all that were acknowledged before it began. */
   private void checkRealTime() {
-    Map<String, TreeMap<Long, Call>> acknowledgedBy = new HashMap<>();
     Call latest = null;
     for (Call call : effects) {
-      if (call.answer() instanceof Answer.Applied) {
-        if (latest != null && call.ended() < latest.began()) {
-          throw new Violation(
-              "a write comes after one that began later than its answer", call, latest);
-        }
-        acknowledgedBy
-            .computeIfAbsent(call.master(), it -> new TreeMap<>())
-            .put(call.ended(), call);
+      if (call.answer() instanceof Answer.Applied
+          && latest != null
+          && call.ended() < latest.began()) {
+        throw new Violation(
+            "a write comes after one that began later than its answer", call, latest);
       }
       latest = latest == null || call.began() > latest.began() ? call : latest;
-    }
-    for (Call call : calls) {
-      if (call.answer() instanceof Answer.Refused refused) {
-        Map.Entry<Long, Call> earlier =
-            acknowledgedBy.getOrDefault(call.master(), new TreeMap<>()).lowerEntry(call.began());
-        if (earlier != null
-            && ((Answer.Applied) earlier.getValue().answer()).position() > refused.position()) {
-          throw new Violation(
-              "a refusal overlooks its master's earlier write", call, earlier.getValue());
-        }
-      }
     }
   }
 

@@ -92,10 +92,10 @@ class CheckerTest {
   }
 
   @Test
-  void onlyAnotherMasterMayRefuseByAnOldState() {
-    history.add(new Call(THIRD, "deposed", 30, 40, new Answer.Refused(0, 0, 0)));
+  void aDeposedLeaderRefusesByAnOldState() {
+    history.add(new Call(THIRD, "deposed", 15, 40, new Answer.Refused(0, 0, 0)));
     history.check(AFTER_FIRST);
-    history.add(new Call(SECOND, "m", 30, 40, new Answer.Refused(0, 0, 0)));
+    history.add(new Call(SECOND, "deposed", 30, 40, new Answer.Refused(0, 0, 0)));
     refuses(AFTER_FIRST, "overlooks");
   }
 

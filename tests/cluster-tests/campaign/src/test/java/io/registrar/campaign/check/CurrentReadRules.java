@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks that current reads end in time, and miss nothing that was acknowledged before them.
+ * Checks that current reads end in time, and that they and refusals miss nothing that was
+ * acknowledged before them.
  *
  * <p>A read ends within its limit of 2 s and a margin of 1 s, not counting the time for which its
  * process stood still.
@@ -36,6 +37,15 @@ final class CurrentReadRules {
     if (before != null
         && read.state().filter(it -> it.position() < position(before.getValue())).isPresent()) {
       throw new Violation("a current read misses an acknowledged write", read, before.getValue());
+    }
+  }
+
+  void checkRefusal(Call call) {
+    Map.Entry<Long, Call> before = furthest.lowerEntry(call.began());
+    if (before != null
+        && call.answer() instanceof Answer.Refused refused
+        && refused.position() < position(before.getValue())) {
+      throw new Violation("a refusal overlooks an acknowledged write", call, before.getValue());
     }
   }
 

@@ -66,11 +66,13 @@ class LookoutTest {
       Registrar registrar = elector.awaitLead(Deadline.scaled(PATIENCE));
       for (int i = 0; i < WRITES; i++) {
         Page page = new Page("only", i + FILLING);
-        registrar.applyAndWait(
-            edit -> {
-              edit.put(Page.TYPE, page);
-              return page.id();
-            });
+        registrar
+            .applyAndWait(
+                edit -> {
+                  edit.put(Page.TYPE, page);
+                  return page.id();
+                })
+            .result();
       }
       Deadline.after(PATIENCE).await("a snapshot ends", () -> seen.contains(Moment.SNAPSHOT_ENDED));
       assertThat(seen).contains(Moment.SNAPSHOT_BEGUN);

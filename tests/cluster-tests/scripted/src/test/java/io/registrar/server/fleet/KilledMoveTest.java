@@ -80,15 +80,17 @@ class KilledMoveTest {
       MasterInfo nobody = new MasterInfo("m", "", "", "");
       try (Registrar registrar =
           Registrar.recover(memory, RegistrarOptions.leading(nobody).build())) {
-        registrar.applyAndWait(
-            edit -> {
-              for (int i = 0; i < AGENTS; i++) {
-                AgentInfo info = new AgentInfo("host-" + i, 5051, Map.of(), Map.of());
-                edit.put(Agent.TYPE, Agent.registered("a" + i, info));
-              }
-              return AGENTS;
-            },
-            Principal.MASTER);
+        registrar
+            .applyAndWait(
+                edit -> {
+                  for (int i = 0; i < AGENTS; i++) {
+                    AgentInfo info = new AgentInfo("host-" + i, 5051, Map.of(), Map.of());
+                    edit.put(Agent.TYPE, Agent.registered("a" + i, info));
+                  }
+                  return AGENTS;
+                },
+                Principal.MASTER)
+            .result();
       }
       try (Snapshot all = memory.read(TIMEOUT)) {
         SnapshotFile.save(all, many, Progress.NONE);

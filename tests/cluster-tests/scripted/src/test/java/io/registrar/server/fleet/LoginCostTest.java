@@ -45,7 +45,12 @@ class LoginCostTest {
     Path secrets = directory.resolve("secrets");
     try (ChildMaster master =
         ChildMaster.start(
-            directory.resolve("work"), 0, "--credentials=" + writeCredentials(secrets))) {
+            directory.resolve("work"),
+            0,
+            "--credentials=" + writeCredentials(secrets),
+            "--authenticate_agents=false",
+            "--authenticate_http_readonly=false",
+            "--authenticate_http_readwrite=false")) {
       MasterAccess access =
           MasterAccess.open(
               List.of(master.address()),

@@ -44,7 +44,13 @@ class SecurityRolloutTest {
       List<URI> plain = masters.running();
       try (FleetProcess fleet = FleetProcess.start(plain, AGENTS, journal)) {
         masters.awaitWork(fleet, AGENTS);
-        restartEach(masters, "--credentials=" + credentials, "--tls_support_downgrade=true");
+        restartEach(
+            masters,
+            "--credentials=" + credentials,
+            "--tls_support_downgrade=true",
+            "--authenticate_agents=false",
+            "--authenticate_http_readonly=false",
+            "--authenticate_http_readwrite=false");
         masters.awaitWork(fleet, 100);
       }
 

@@ -1,0 +1,111 @@
+package io.registrar.zookeeper;
+
+import io.registrar.internal.Daemons;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Closes the nodes that our login has created as {@link Access#READABLE}, in the background and
+ * with one request at a time.
+ *
+ * <p>The root is closed last, so that a successor sees unfinished work. A closed root proves
+ * nothing, since a master with another setting may have led in between. So each takeover walks the
+ * tree, but then waits until the rush of the failover is over. Thread-safe.
+ */
+final class ReadableNodes implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ReadableNodes.class);
+  private static final Duration AFTER_FAILOVER = Duration.ofMinutes(1);
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+  private static final ACL PUBLIC_READ = new ACL(ZooDefs.Perms.READ, new Id("world", "anyone"));
+
+  private final EnsembleClient ensemble;
+  private final String root;
+  private @Nullable Thread walker;
+
+  ReadableNodes(EnsembleClient ensemble, Layout layout) {
+    this.ensemble = ensemble;
+    this.root = layout.root();
+  }
+
+  /** Begins a walk, in place of any earlier one. Does not block. */
+  synchronized void beginClosing() {
+    close();
+    walker = Daemons.start("registrar-zookeeper-acl", this::walkUntilDone);
+  }
+
+  private void walkUntilDone() {
+    try {
+      while (!walk()) {
+        Thread.sleep(AFTER_FAILURE.toMillis());
+      }
+    } catch (InterruptedException e) {
+      LOG.debug("the walk of {} has been stopped", root);
+    }
+  }
+
+  private boolean walk() throws InterruptedException {
+    try {
+      ZooKeeper client = ensemble.curator().getZookeeperClient().getZooKeeper();
+      if (!isReadable(client.getACL(root, new Stat()))) {
+        Thread.sleep(AFTER_FAILOVER.toMillis());
+      }
+      long closed = closeTree(client, root);
+      if (closed > 0) {
+        LOG.info("{} nodes of {} were readable without a login, and are now closed", closed, root);
+      }
+      return true;
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception e) { // Curator declares nothing narrower
+      LOG.debug("closing the nodes of {} has failed, and is repeated", root, e);
+      return false;
+    }
+  }
+
+  private static long closeTree(ZooKeeper client, String path)
+      throws KeeperException, InterruptedException {
+    long closed = 0;
+    try {
+      Stat stat = new Stat();
+      List<ACL> access = new ArrayList<>(client.getACL(path, stat));
+      if (stat.getNumChildren() > 0) {
+        for (String child : client.getChildren(path, false)) {
+          closed += closeTree(client, path + "/" + child);
+        }
+      }
+      if (isReadable(access)) {
+        access.remove(PUBLIC_READ);
+        client.setACL(path, access, stat.getAversion());
+        closed++;
+      }
+    } catch (KeeperException.NoNodeException | KeeperException.NoAuthException e) {
+      LOG.debug("{} is gone, or belongs to another login", path);
+    }
+    return closed;
+  }
+
+  /** A list with other rights is an operator's choice. A client may have several identities. */
+  private static boolean isReadable(List<ACL> access) {
+    return access.size() > 1
+        && access.contains(PUBLIC_READ)
+        && access.stream()
+            .allMatch(entry -> entry.equals(PUBLIC_READ) || entry.getPerms() == ZooDefs.Perms.ALL);
+  }
+
+  @Override
+  public synchronized void close() {
+    if (walker != null) {
+      walker.interrupt();
+    }
+  }
+}
