@@ -27,7 +27,7 @@
       <groupId>org.fusesource.leveldbjni</groupId>
       <artifactId>leveldbjni-all</artifactId>
     </dependency>
-    <!-- The same engine in Java, for platforms that the native library was not built for. -->
+    <!-- The default engine: LevelDB in Java. -->
     <dependency>
       <groupId>org.iq80.leveldb</groupId>
       <artifactId>leveldb</artifactId>

@@ -58,7 +58,7 @@
     <dependency>
       <groupId>io.registrar</groupId>
       <artifactId>backend-zookeeper</artifactId>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

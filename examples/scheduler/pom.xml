@@ -24,6 +24,10 @@
       <groupId>io.registrar</groupId>
       <artifactId>registrar-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.inject</groupId>
+      <artifactId>guice</artifactId>
+    </dependency>
     <!-- Storages are found on the class path: nothing here is compiled against one. -->
     <dependency>
       <groupId>io.registrar</groupId>

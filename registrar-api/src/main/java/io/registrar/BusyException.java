@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class BusyException extends RegistrarException {
   private static final long serialVersionUID = 1L;
 
-  BusyException(String message, @Nullable Throwable cause) {
+  /**
+   * @since 2.0.0
+   */
+  public BusyException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 }

@@ -1,6 +1,5 @@
 package io.registrar;
 
-import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.UnreadableRecordsException;
 import io.registrar.spi.RecordKey;
 import java.util.List;
@@ -16,13 +15,12 @@ public final class RecoveryException extends RegistrarException {
 
   private final transient @Nullable RegistryLoss loss;
 
-  RecoveryException(UnfitRegistryException unfit) {
-    super(
-        String.valueOf(unfit.getMessage()),
-        unfit.hasMoved()
-            ? new RegistryMovedException(String.valueOf(unfit.getMessage()))
-            : unfit.getCause());
-    this.loss = unfit.loss();
+  /**
+   * @since 2.0.0
+   */
+  public RecoveryException(String message, @Nullable Throwable cause, @Nullable RegistryLoss loss) {
+    super(message, cause);
+    this.loss = loss;
   }
 
   /**

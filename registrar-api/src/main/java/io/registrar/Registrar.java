@@ -1,12 +1,8 @@
 package io.registrar;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.leading.LeadingRegistrar;
-import io.registrar.internal.leading.TopPackage;
 import io.registrar.internal.recovery.KnownRecords;
-import io.registrar.internal.recovery.Recovery;
-import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
@@ -15,10 +11,8 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.watch.Watch;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.slf4j.MDC;
 
 /**
  * [For embedders] Changes the records while this master leads. A {@code LeaderElector} gives one to
@@ -48,27 +42,11 @@ import org.slf4j.MDC;
  * instead. A callback may still wait for an outcome, or for a stage derived from one. While it
  * waits for any other future than an outcome itself, the operations that it has submitted are
  * answered ahead of their turn, on a second thread.
+ *
+ * <p>A test may fake or wrap this interface, to which a later release may add methods. {@code
+ * AgentFailover}, {@link RegistryMove} and periodic tasks need the real one.
  */
-public final class Registrar implements AutoCloseable {
-  static {
-    TopPackage.install(new TopPackageAccess());
-  }
-
-  final LeadingRegistrar inner;
-
-  Registrar(Storage storage, RegistrarSetup setup, KnownRecords known)
-      throws UnfitRegistryException {
-    boolean trusted = setup.options().isClockTrusted();
-    inner =
-        Recovery.run(
-            storage,
-            setup,
-            known,
-            trusted,
-            led -> new LeadingRegistrar(led, storage, setup, trusted),
-            LeadingRegistrar::close);
-  }
-
+public interface Registrar extends AutoCloseable {
   /**
    * Takes over the registry in this storage, or creates one in an empty storage, and leads it. The
    * first commit, which records the leader, is durable on return.
@@ -81,14 +59,14 @@ public final class Registrar implements AutoCloseable {
    *     damaged, written by a newer release, or inactive), or could not be reached; the message
    *     says what to do
    */
-  public static Registrar recover(Storage storage, RegistrarOptions options)
-      throws RecoveryException {
+  static Registrar recover(Storage storage, RegistrarOptions options) throws RecoveryException {
     try {
-      Registrar registrar = new Registrar(storage, options.setup(), KnownRecords.NONE);
-      registrar.inner.handedOut();
+      LeadingRegistrar registrar =
+          LeadingRegistrar.takeOver(storage, options.setup(), KnownRecords.NONE);
+      registrar.handedOut();
       return registrar;
     } catch (UnfitRegistryException e) {
-      throw new RecoveryException(e);
+      throw e.forEmbedder();
     }
   }
 
@@ -105,12 +83,10 @@ public final class Registrar implements AutoCloseable {
    * @param operation what to do
    * @param principal the requester
    */
-  public <R> CompletableFuture<Outcome<R>> apply(Operation<R> operation, Principal principal) {
-    return inner.apply(drafting(operation), principal);
-  }
+  <R> CompletableFuture<Outcome<R>> apply(Operation<R> operation, Principal principal);
 
   /** As {@link #apply(Operation, Principal)}, on behalf of {@link Principal#MASTER}. */
-  public <R> CompletableFuture<Outcome<R>> apply(Operation<R> operation) {
+  default <R> CompletableFuture<Outcome<R>> apply(Operation<R> operation) {
     return apply(operation, Principal.MASTER);
   }
 
@@ -121,78 +97,46 @@ public final class Registrar implements AutoCloseable {
    * io.registrar.spi.StorageSession#ignoresInterrupts}), the calling thread itself performs the
    * operation and writes the commit, which saves two context switches. It then takes as long as the
    * disk does, and ignores interrupts. It never does so with an {@linkplain
-   * RegistrarOptions.Builder#operationLimit operation limit}. Up to Java 23, a virtual thread
-   * performs the operation, but leaves the commit to the writer thread.
+   * RegistrarOptions.Builder#operationLimit operation limit}. A virtual thread performs the
+   * operation, but leaves the commit to the writer thread.
    *
    * @throws RegistrarException for the same failures as {@link #apply}
    * @throws InterruptedException if interrupted before or while it waits; the operation may still
    *     be performed
    */
   @CheckReturnValue
-  public <R> Outcome<R> applyAndWait(Operation<R> operation, Principal principal)
-      throws RegistrarException, InterruptedException {
-    return inner.applyAndWait(drafting(operation), principal);
-  }
+  <R> Outcome<R> applyAndWait(Operation<R> operation, Principal principal)
+      throws RegistrarException, InterruptedException;
 
   /** As {@link #applyAndWait(Operation, Principal)}, on behalf of {@link Principal#MASTER}. */
   @CheckReturnValue
-  public <R> Outcome<R> applyAndWait(Operation<R> operation)
+  default <R> Outcome<R> applyAndWait(Operation<R> operation)
       throws RegistrarException, InterruptedException {
     return applyAndWait(operation, Principal.MASTER);
-  }
-
-  @SuppressWarnings("unchecked") // the admin port's repairs implement both interfaces with one R
-  private static <R> DraftOperation<R> drafting(Operation<R> operation) {
-    if (operation instanceof DraftOperation<?> ours) {
-      return (DraftOperation<R>) ours;
-    }
-    Map<String, String> callers = MDC.getCopyOfContextMap();
-    if (callers == null || callers.isEmpty()) {
-      return draft -> operation.perform(new RegistryEdit(draft));
-    }
-    return draft -> {
-      Map<String, String> writers = MDC.getCopyOfContextMap();
-      MDC.setContextMap(callers);
-      try {
-        return operation.perform(new RegistryEdit(draft));
-      } finally {
-        MDC.setContextMap(writers == null ? Map.of() : writers);
-      }
-    };
   }
 
   /**
    * The state after the latest commit. Does not block; another leader may have taken over since.
    */
-  public Registry registry() {
-    return inner.registry();
-  }
+  Registry registry();
 
   /**
    * Tells a listener of the records of a type now, and then of each change, until the watch is
    * closed or this registrar has ended. To go on after that, use {@code LeaderElector.watch}.
    */
-  public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return inner.watch(type, listener);
-  }
+  <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener);
 
   /**
    * A snapshot of the latest commit, read from memory without blocking commits. Closing it is
    * optional. To save it on a busy leader, use {@link io.registrar.snapshot.SavePacer}.
    */
-  public Snapshot snapshot() {
-    return inner.commits.snapshot();
-  }
+  Snapshot snapshot();
 
   /** The master that this registrar leads for. */
-  public MasterInfo master() {
-    return inner.options().master();
-  }
+  MasterInfo master();
 
   /** Decides which records have expired. Never decide that with a single clock. */
-  public Ages ages() {
-    return inner.ages();
-  }
+  Ages ages();
 
   /**
    * Returns if this registrar was still the leader at some moment during the call, so that {@link
@@ -203,14 +147,10 @@ public final class Registrar implements AutoCloseable {
    * @throws RegistrarEndedException if another master leads, or the registrar has ended for another
    *     reason
    */
-  public void confirmLeadership(Duration timeout) throws RegistrarException, InterruptedException {
-    inner.commits.confirmLeadership(timeout);
-  }
+  void confirmLeadership(Duration timeout) throws RegistrarException, InterruptedException;
 
   /** The registry's feature level, and the highest one this program supports. */
-  public UpgradeStatus upgradeStatus() {
-    return inner.upgradeStatus();
-  }
+  UpgradeStatus upgradeStatus();
 
   /**
    * Switches the registry to the newest formats, which older releases refuse. Call it once no older
@@ -225,10 +165,8 @@ public final class Registrar implements AutoCloseable {
    * @param timeout how long the storage may take
    * @throws RegistrarException for the same failures as {@link #apply}
    */
-  public Outcome<UpgradeStatus> finishUpgrade(Principal principal, Duration timeout)
-      throws RegistrarException, InterruptedException {
-    return inner.finishUpgrade(principal, timeout);
-  }
+  Outcome<UpgradeStatus> finishUpgrade(Principal principal, Duration timeout)
+      throws RegistrarException, InterruptedException;
 
   /**
    * Completes, with the reason, when the registrar has ended; never exceptionally. That is after
@@ -237,23 +175,17 @@ public final class Registrar implements AutoCloseable {
    * <p>Each call gives a future of the caller's own. One that was only polled is not kept, so give
    * {@code allOf} and {@code anyOf} a new one.
    */
-  public CompletableFuture<Termination> terminated() {
-    return inner.commits.terminated();
-  }
+  CompletableFuture<Termination> terminated();
 
   /**
    * Whether the registrar has ended; true by the time that {@link #terminated} completes.
    *
    * @since 1.1.0
    */
-  public boolean hasTerminated() {
-    return inner.commits.hasTerminated();
-  }
+  boolean hasTerminated();
 
   /** How many operations wait for a commit now. */
-  public int queued() {
-    return inner.commits.queued();
-  }
+  int queued();
 
   /**
    * Terminates the registrar. Earlier submissions are still committed and answered; later ones are
@@ -264,7 +196,5 @@ public final class Registrar implements AutoCloseable {
    * try-with-resources would: that gives up the lead. The elector closes it when the term ends.
    */
   @Override
-  public void close() {
-    inner.close();
-  }
+  void close();
 }

@@ -9,7 +9,10 @@ public final class RegistrarEndedException extends RegistrarException {
 
   private final transient Termination termination;
 
-  RegistrarEndedException(Termination termination) {
+  /**
+   * @since 2.0.0
+   */
+  public RegistrarEndedException(Termination termination) {
     super(
         "the registrar has ended: " + termination.explanation(), termination.cause().orElse(null));
     this.termination = termination;

@@ -1,15 +1,11 @@
 package io.registrar;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.edit.Draft;
-import io.registrar.record.RecordIndex;
 import io.registrar.record.RecordType;
+import io.registrar.record.RegistryView;
 import io.registrar.record.SetAside;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * [For embedders] One operation's mutable view of the registry. It includes the changes of earlier
@@ -17,32 +13,20 @@ import java.util.stream.Stream;
  * afterwards every change throws {@link IllegalStateException}. Several threads may share it. Each
  * call is then atomic, but a {@code get} and a later {@code put} are not.
  */
-public final class RegistryEdit {
-  private final Draft draft;
-
-  RegistryEdit(Draft draft) {
-    this.draft = draft;
-  }
-
+public interface RegistryEdit extends RegistryView<Refusal> {
   /** Who asked for the operation. */
-  public Principal principal() {
-    return draft.principal();
-  }
+  Principal principal();
 
   /**
    * The time of the decision, by this master's {@linkplain Ages#corrected corrected} clock; the
    * same for the whole operation. Stamp records that expire with it.
    */
-  public Instant now() {
-    return draft.now();
-  }
+  Instant now();
 
   /**
    * {@linkplain Ages#corrected Corrects} a time that the caller took, but not past {@link #now}.
    */
-  public Instant corrected(Instant local) {
-    return draft.corrected(local);
-  }
+  Instant corrected(Instant local);
 
   /**
    * A new positive number for a grant, such as a lease. It is greater than every token that this
@@ -57,43 +41,7 @@ public final class RegistryEdit {
    * @throws Refusal with {@link Refusal.Cause#LIMIT} after 32,768 tokens in one operation
    * @since 1.2.0
    */
-  public long fencingToken() throws Refusal {
-    return draft.fencingToken();
-  }
-
-  /** The record of this type and id. */
-  public <V> Optional<V> get(RecordType<V> type, String id) throws Refusal {
-    try {
-      return draft.records().get(type, id);
-    } catch (IllegalArgumentException e) {
-      throw new Refusal(Refusal.Cause.INVALID, Causes.message(e));
-    }
-  }
-
-  /** All records of a type, in the order of their ids' bytes; read lazily. */
-  public <V> Stream<V> all(RecordType<V> type) {
-    return draft.records().all(type);
-  }
-
-  /** The records of a type whose ids come after this text, in the order of their ids' bytes. */
-  public <V> Stream<V> after(RecordType<V> type, String id) {
-    return draft.records().after(type, id);
-  }
-
-  /** The records of a type whose ids begin with this text, in the order of their ids' bytes. */
-  public <V> Stream<V> withPrefix(RecordType<V> type, String prefix) {
-    return draft.records().withPrefix(type, prefix);
-  }
-
-  /** The records that have this key in an index, as edited so far. */
-  public <V> List<V> lookUp(RecordIndex<V> index, String key) {
-    return draft.records().lookUp(index, key);
-  }
-
-  /** How many records of a type there are. */
-  public int count(RecordType<?> type) {
-    return draft.records().count(type.kind());
-  }
+  long fencingToken() throws Refusal;
 
   /**
    * Inserts or replaces a record. Does nothing if the existing record has the same bytes.
@@ -101,14 +49,10 @@ public final class RegistryEdit {
    * @throws Refusal as {@code INVALID} if readers would not get all of the value, if the type that
    *     is registered for its kind could not read it, or if it should expire but would not
    */
-  public <V> void put(RecordType<V> type, V value) throws Refusal {
-    draft.put(type, value);
-  }
+  <V> void put(RecordType<V> type, V value) throws Refusal;
 
   /** Removes a record; nothing changes if there is none. */
-  public void remove(RecordType<?> type, String id) throws Refusal {
-    draft.remove(type, id);
-  }
+  void remove(RecordType<?> type, String id) throws Refusal;
 
   /**
    * Restores a record that was set aside as unreadable.
@@ -123,9 +67,7 @@ public final class RegistryEdit {
    * @throws Refusal if there is no such record, its original key is in use, or it is still
    *     unreadable
    */
-  public <V> void takeBack(RecordType<V> type, String id) throws Refusal {
-    draft.takeBack(type, id);
-  }
+  <V> void takeBack(RecordType<V> type, String id) throws Refusal;
 
   /**
    * Adds an audit entry about one record, with the principal and time filled in. It is written in
@@ -138,7 +80,7 @@ public final class RegistryEdit {
    * @param id the id of the record
    * @param detail further information, truncated to 1,024 characters; may be empty
    */
-  public void audit(String action, RecordType<?> type, String id, String detail) {
+  default void audit(String action, RecordType<?> type, String id, String detail) {
     auditAll(action, type, List.of(id), detail);
   }
 
@@ -150,25 +92,19 @@ public final class RegistryEdit {
    * @param ids the ids of the records
    * @param detail further information, truncated to 1,024 characters; may be empty
    */
-  public void auditAll(String action, RecordType<?> type, Collection<String> ids, String detail) {
-    draft.audit(action, type, ids, detail);
-  }
+  void auditAll(String action, RecordType<?> type, Collection<String> ids, String detail);
 
   /** Writes the audit entries even if no record changes. */
-  public void keepNotes() {
-    draft.keepNotes();
-  }
+  void keepNotes();
 
   /**
    * As {@link #audit}, for an operator or policy decision, which is retained much longer than
    * routine entries.
    */
-  public void decision(String action, RecordType<?> type, String id, String detail) {
+  default void decision(String action, RecordType<?> type, String id, String detail) {
     decisions(action, type, List.of(id), detail);
   }
 
   /** As {@link #auditAll}, for an operator or policy decision. */
-  public void decisions(String action, RecordType<?> type, Collection<String> ids, String detail) {
-    draft.decisions(action, type, ids, detail);
-  }
+  void decisions(String action, RecordType<?> type, Collection<String> ids, String detail);
 }

@@ -7,8 +7,10 @@ import io.registrar.internal.header.CountAndDigest;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.move.ImportWriter;
+import io.registrar.internal.move.Overwrite;
 import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
+import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.IncompatibleException;
@@ -18,6 +20,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -137,12 +140,41 @@ public final class RegistryImport {
       requireSame(summary.countAndDigest());
       RegistryHeader active =
           accepted
+              .filter(loss -> !startHeader.lossOf(loss.registry()).equals(Optional.of(loss)))
               .map(loss -> startHeader.accepting(loss, 0))
               .orElse(startHeader)
               .as(RegistryState.ACTIVE, "")
               .describing(summary.countAndDigest());
       return new Imported(RegistryHead.of(active), session.epoch(), writer.finish(active));
     }
+  }
+
+  /** Keeps a registry that is about to be overwritten. */
+  @FunctionalInterface
+  public interface Keeper {
+    /** Returns only once the snapshot is safe on a disk. */
+    void keep(Snapshot former) throws StorageException, IOException;
+  }
+
+  /**
+   * As {@link #run}, but replaces the registry that the target holds, and accepts its loss. Fencing
+   * tokens go on rising. If this is cut off, the target has either that registry, or one that no
+   * master leads and that a repeat completes. The repeat then does not call the keeper.
+   *
+   * @param registry the id of the registry to replace
+   * @throws IncompatibleException if the target holds another
+   * @throws FencedException if a master has taken over meanwhile
+   * @since 2.0.0
+   */
+  public Imported overwrite(String registry, Keeper keeper) throws StorageException, IOException {
+    Overwrite former = new Overwrite(target, registry, timeout);
+    SourceSummary summary = accepting(former.loss()).check();
+    RegistryHeader empty =
+        summary
+            .header()
+            .copiedTo(UUID.randomUUID().toString(), summary.origin(role))
+            .as(IMPORTING, NOTE);
+    return accepting(former.empty(empty, summary.unknownFields(), keeper)).run();
   }
 
   /** Reads all of the source once, before anything is written. */

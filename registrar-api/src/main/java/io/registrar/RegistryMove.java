@@ -89,8 +89,9 @@ public final class RegistryMove {
    */
   public Moved run(Registrar registrar)
       throws StorageException, RegistrarException, InterruptedException {
-    registrar.inner.requireMayMove();
-    if (registrar.inner.isDurable() && !target.capabilities().contains(Capability.DURABLE)) {
+    LeadingRegistrar real = LeadingRegistrar.of(registrar);
+    real.requireMayMove();
+    if (real.isDurable() && !target.capabilities().contains(Capability.DURABLE)) {
       throw new IncompatibleException(
           "the storage '" + place.backend() + "' is not durable, so the registry would be lost");
     }
@@ -147,7 +148,7 @@ public final class RegistryMove {
     if (Thread.currentThread().isInterrupted()) {
       throw new InterruptedException("interrupted before the last copy; nothing has moved");
     }
-    CompletableFuture<Outcome<Integer>> outcome = registrar.inner.apply(last, Principal.MASTER);
+    CompletableFuture<Outcome<Integer>> outcome = registrar.apply(last, Principal.MASTER);
     boolean interrupted = false;
     try {
       while (true) {

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 public final class RegistryMovedException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  RegistryMovedException(String message) {
+  /**
+   * @since 2.0.0
+   */
+  public RegistryMovedException(String message) {
     super(message);
   }
 

@@ -10,6 +10,7 @@ import io.registrar.record.Codec;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
+import io.registrar.record.StoredFields;
 import io.registrar.spi.MalformedTextException;
 import io.registrar.spi.RecordKey;
 import java.nio.ByteBuffer;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * and whichever master leads by then.
  *
  * <pre>{@code
- * RequestKey key = RequestKey.of(user, idempotencyKey, RequestKey.fingerprintOf(request));
+ * String fingerprint = RequestKey.fingerprintOf(Arrays.asList(method, path, query, request));
+ * RequestKey key = RequestKey.of(user, idempotencyKey, fingerprint);
  * Job job = registrar.applyAndWait(key.once(Job.class, new SubmitJob(request))).result();
  * }</pre>
  *
@@ -63,8 +65,8 @@ public final class RequestKey {
    *
    * @param scope whose key it is, such as the user's name, so that nobody gets another's result
    * @param key what the client sends with each repeat
-   * @param fingerprint stands for the content of the request, as {@link #fingerprintOf} does; the
-   *     same key with another is refused as a {@link Refusal.Cause#CONFLICT}, which {@link
+   * @param fingerprint stands for the request's route and content, as {@link #fingerprintOf} does;
+   *     the same key with another is refused as a {@link Refusal.Cause#CONFLICT}, which {@link
    *     Refusal#keyWasUsed()} tells from the operation's own
    * @throws IllegalArgumentException if the key is empty
    */
@@ -133,7 +135,8 @@ public final class RequestKey {
 
   /**
    * The operation under this key. The first answer and each repeat get what the stored result
-   * decodes to.
+   * decodes to. A request is refused as another one if the stored result has another class, and a
+   * field that this result's class does not know.
    *
    * @param resultType a {@code record}, {@code String}, number or the like, which is stored as
    *     JSON; a result that {@link RegistryEdit#put} would refuse is refused as {@link
@@ -183,8 +186,10 @@ public final class RequestKey {
         throw new Refusal(
             Refusal.Cause.INVALID, "the request's result cannot be stored: " + Causes.message(e));
       }
-      edit.put(
-          receipts, new Receipt(id, fingerprint, new String(stored, UTF_8), edit.now(), seconds));
+      String json = new String(stored, UTF_8);
+      // Only a result with fields can be misread, and the name costs heap.
+      String named = json.contains("{") ? answer.getClass().getName() : null;
+      edit.put(receipts, new Receipt(id, fingerprint, json, edit.now(), seconds, named));
       return answer;
     };
   }
@@ -193,11 +198,21 @@ public final class RequestKey {
     if (!fingerprint.equals(receipt.fingerprint()) && !others.contains(receipt.fingerprint())) {
       throw new Refusal(Refusal.Cause.CONFLICT, Refusal.KEY_OF_ANOTHER_REQUEST);
     }
+    byte[] stored = receipt.result().getBytes(UTF_8);
+    R result;
     try {
-      return codec.decode(receipt.result().getBytes(UTF_8));
+      result = codec.decode(stored);
     } catch (IllegalArgumentException e) { // its message may quote the result
       throw new Refusal(Refusal.Cause.CONFLICT, Refusal.RESULT_OF_ANOTHER_TYPE);
     }
+    // Either sign alone also comes with a later version of the same request's result.
+    String first = receipt.resultClass();
+    if (first != null
+        && !first.equals(result.getClass().getName())
+        && !StoredFields.areKnownTo(codec, stored)) {
+      throw new Refusal(Refusal.Cause.CONFLICT, Refusal.KEY_OF_ANOTHER_REQUEST);
+    }
+    return result;
   }
 
   /** Of the characters themselves, because UTF-8 would make all broken surrogates equal. */

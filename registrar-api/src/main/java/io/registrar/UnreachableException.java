@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class UnreachableException extends RegistrarException {
   private static final long serialVersionUID = 1L;
 
-  UnreachableException(String message, @Nullable Throwable cause) {
+  /**
+   * @since 2.0.0
+   */
+  public UnreachableException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 }

@@ -164,7 +164,7 @@ class BlockedOperationTest {
           stuck.pass();
           return true;
         };
-    var outcome = registrar.inner.apply(copy, Principal.MASTER);
+    var outcome = registrar.apply(copy, Principal.MASTER);
     assertOutlastsTheLimit(outcome);
     stuck.open.countDown();
     assertThat(outcome.join().result()).isTrue();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.internal.follow.FeedFollower;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
@@ -133,7 +134,7 @@ class FeedFollowerTest {
 
   private Registrar takeOver() throws Exception {
     try (FeedFollower taken = warm) {
-      return new Registrar(storage, setup, taken);
+      return LeadingRegistrar.takeOver(storage, setup, taken);
     }
   }
 

@@ -23,8 +23,7 @@ final class QueueHooks extends AbstractQueue<Object> {
 
   @SuppressWarnings("unchecked") // it only passes on what the registrar adds
   static QueueHooks in(Registrar registrar) throws ReflectiveOperationException {
-    Object inner = field(registrar, "inner").get(registrar);
-    Object commits = field(inner, "commits").get(inner);
+    Object commits = field(registrar, "commits").get(registrar);
     Object submissions = field(commits, "queue").get(commits);
     Field waiting = field(submissions, "waiting");
     QueueHooks hooks = new QueueHooks((Queue<Object>) waiting.get(submissions));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import io.registrar.internal.expiry.Receipt;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
@@ -14,9 +15,12 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestKeyTest {
@@ -45,6 +49,75 @@ class RequestKeyTest {
     assertThat(registry.perform(RequestKey.of("ann", "k", "add").once(Count.class, ADD)))
         .isEqualTo(new Outcome.Unchanged<>(new Count("c", 1), registry.registry().version()));
     assertThat(registry.registry().get(Count.TYPE, "c")).contains(new Count("c", 2));
+  }
+
+  record Charge(String order, long cents, Set<String> tags) {}
+
+  record Renamed(String order, long cents, Set<String> tags) {}
+
+  record Wider(String order, long cents, Set<String> tags, Optional<String> note) {}
+
+  record Aliased(@JsonAlias("order") String id, long cents, Set<String> tags) {}
+
+  record Refund(String order, long refunded) {}
+
+  private static final Charge CHARGE = new Charge("o", 1999, Set.of("a", "b", "c", "d"));
+
+  @ParameterizedTest
+  @ValueSource(classes = {Charge.class, Renamed.class, Wider.class, Aliased.class})
+  void aRepeatIsRecognisedByAClassThatKnowsEachField(Class<?> later) {
+    RequestKey key = RequestKey.of("ann", "k", "o");
+    registry.apply(key.once(Charge.class, edit -> CHARGE));
+
+    assertThat(registry.perform(repeatAs(key, later))).isInstanceOf(Outcome.Unchanged.class);
+  }
+
+  @Test
+  void aResultOfAnotherClassWithOtherFieldsIsOfAnotherRequest() {
+    RequestKey key = RequestKey.of("ann", "k", "o");
+    registry.apply(key.once(Charge.class, edit -> CHARGE));
+
+    assertThat(registry.refuse(repeatAs(key, Refund.class)).reason()).contains("another request");
+  }
+
+  /** Each is what another version of the class has stored, or 1.10.0 where it names none. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "true  | {\"order\":\"o\",\"cents\":1,\"removed\":2}",
+        "true  | {\"order\":\"o\"}",
+        "true  | {\"id\":\"o\",\"cents\":1,\"tags\":[\"b\",\"a\"]}",
+        "false | {\"order\":\"o\",\"refunded\":1}"
+      })
+  void aRepeatIsRecognisedByTheSameClassWhateverItsFields(boolean named, String stored) {
+    RequestKey key = RequestKey.of("ann", "k", "o");
+    registry.apply(key.once(Charge.class, edit -> CHARGE));
+    Receipt own = registry.registry().all(Receipt.TYPE).findFirst().orElseThrow();
+    assertThat(own.resultClass()).isEqualTo(Charge.class.getName());
+    registry.apply(
+        edit -> {
+          edit.put(
+              Receipt.TYPE,
+              new Receipt(
+                  own.id(),
+                  own.fingerprint(),
+                  stored,
+                  own.at(),
+                  60,
+                  named ? own.resultClass() : null));
+          return true;
+        });
+
+    assertThat(registry.perform(repeatAs(key, Charge.class))).isInstanceOf(Outcome.Unchanged.class);
+  }
+
+  private static <R> Operation<R> repeatAs(RequestKey key, Class<R> result) {
+    return key.once(
+        result,
+        edit -> {
+          throw new AssertionError("it runs again");
+        });
   }
 
   @Test
@@ -170,7 +243,10 @@ class RequestKeyTest {
             "\"\u00e4\"", "\\\"\u00e4\\\"")
         .forEach(
             (result, stored) ->
-                assertThat(Receipt.TYPE.codec().encode(new Receipt("a", "b", result, at, 1), null))
+                assertThat(
+                        Receipt.TYPE
+                            .codec()
+                            .encode(new Receipt("a", "b", result, at, 1, null), null))
                     .asString(UTF_8)
                     .isEqualTo(
                         "{\"id\":\"a\",\"fingerprint\":\"b\",\"result\":\""
@@ -187,6 +263,7 @@ class RequestKeyTest {
 """
 {"id":"819b17503d17943200552a26cdb5da0792a3edc6a52d6a4f747e800d5c4a3d95",\
 "fingerprint":"96a659d3804e3bbc86af03764bc3f1136a8b51c3efcaae729f1e37876f2c704a",\
-"result":"{\\"id\\":\\"c\\",\\"value\\":1}","at":"2030-01-01T00:00:00Z","keptSeconds":86400}""");
+"result":"{\\"id\\":\\"c\\",\\"value\\":1}","at":"2030-01-01T00:00:00Z","keptSeconds":86400,\
+"resultClass":"io.registrar.RequestKeyTest$Count"}""");
   }
 }

@@ -4,7 +4,8 @@
      plan    ERRNO SPREAD SKIP CALL FILE THREAD; the last three are patterns. Deleting it lifts the fault
      seen    gets a byte for each call that matches the plan; the first SKIP of them pass
      failed  gets a line for each call that was failed
-   With the SPREAD "once" nothing more fails. With "lasting", every later call fails that this ERRNO can hit.
+   With the SPREAD "once" nothing more fails. With "lasting", every later call fails that this ERRNO can hit. With "then_N", the Nth
+   later call of the same thread fails too, and with "anywhere_N" that of any thread. The file "later" counts those calls.
    No power is lost here, so syncs that pass do nothing, and a busy disk delays no case. */
 #define _GNU_SOURCE
 #include <ctype.h>
@@ -25,6 +26,9 @@
 #include <sys/uio.h>
 #include <unistd.h>
 #define MOST 1024
+
+/* The case in which this thread has met the first fault. */
+static __thread char struck_at[MOST];
 
 /* The library's own files go through system calls, so that it never sees them. */
 static int control(const char *home, const char *name, int flags) {
@@ -63,6 +67,14 @@ static int can_hit(int error, const char *call) {
   return !calls || strstr(calls, call);
 }
 
+/* Whether this call is the second of a pair. */
+static int is_second(const char *home, const char *spread) {
+  int turn, same_thread = sscanf(spread, "then_%d", &turn) == 1;
+  if (!same_thread && sscanf(spread, "anywhere_%d", &turn) != 1) return 0;
+  if (same_thread && strcmp(struck_at, home)) return 0;
+  return append(home, "later", 0, ".") == turn;
+}
+
 static int planned_error(const char *call, const char *path) {
   const char *root = getenv("IO_ERRORS_ROOT");
   if (!root || !path || strlen(path) >= MOST || strncmp(path, root, strlen(root)) || !path[strlen(root)]) return 0;
@@ -84,10 +96,13 @@ static int planned_error(const char *call, const char *path) {
   long skip;
   if (sscanf(plan, "%d %15s %ld %63s %1023s %63s", &error, spread, &skip, calls, files, threads) != 6) return 0;
   if (!strcmp(spread, "lasting") && can_hit(error, call) && append(home, "failed", 0, site) > 0) return error;
+  if (is_second(home, spread) && append(home, "failed", 0, site) > 0) return error;
   if (fnmatch(calls, call, 0) || fnmatch(files, file, 0) || fnmatch(threads, thread, 0)) return 0;
   long turn = append(home, "seen", O_CREAT, ".") - skip;
-  if (turn < 1 || (turn > 1 && !strcmp(spread, "once"))) return 0;
+  if (turn < 1 || (turn > 1 && strcmp(spread, "lasting"))) return 0;
   append(home, "failed", O_CREAT, site);
+  append(home, "later", O_CREAT, "");
+  strcpy(struck_at, home);
   return error;
 }
 

@@ -1,5 +1,6 @@
 package io.registrar.admin;
 
+import io.registrar.RegistrarOptions;
 import io.registrar.admin.internal.AdminPort;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.config.EmbedderOptions;
@@ -10,11 +11,15 @@ import io.registrar.internal.Library;
 import io.registrar.internal.ThisMachine;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.record.Migration;
+import io.registrar.record.RecordType;
 import io.registrar.spi.OptionSpelling;
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * [For embedders] Gives a master what its operators need, on an HTTP port of its own: the {@code
@@ -46,12 +51,11 @@ public final class AdminServer implements AutoCloseable {
   private final Runnable unfollow;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  private AdminServer(LeaderElector elector, AdminPort port, URI address) {
+  private AdminServer(ElectorView elector, AdminPort port, URI address) {
     this.port = port;
     this.address = address;
     port.attach(elector, address);
-    this.unfollow =
-        ElectorView.of(elector).follow(() -> elector.registrar().ifPresent(port.leader()::leads));
+    this.unfollow = elector.follow(() -> elector.registrar().ifPresent(port.leader()::leads));
   }
 
   /**
@@ -71,19 +75,22 @@ public final class AdminServer implements AutoCloseable {
       LeaderElector elector, Map<String, String> options, OptionSpelling spelling)
       throws IOException {
     try {
-      return listen(elector, options, spelling);
+      return listen(ElectorView.of(elector), options, spelling);
     } catch (LinkageError e) {
       throw Library.explain(e, AdminServer.class, Library.JETTY, Library.JACKSON);
     }
   }
 
   private static AdminServer listen(
-      LeaderElector elector, Map<String, String> options, OptionSpelling spelling)
+      ElectorView elector, Map<String, String> options, OptionSpelling spelling)
       throws IOException {
-    AdminSettings settings =
-        EmbedderOptions.read(
-            options, spelling, ElectorView.of(elector).placement().options().types());
-    if (ElectorView.of(elector).closing().isDone()) {
+    RegistrarOptions program = elector.placement().options();
+    List<RecordType<?>> types =
+        Stream.concat(
+                program.types().stream(), program.migrations().stream().flatMap(Migration::types))
+            .toList();
+    AdminSettings settings = EmbedderOptions.read(options, spelling, types);
+    if (elector.closing().isDone()) {
       throw new IllegalStateException("the elector is closed");
     }
     ListenFlags listen = settings.listen();
@@ -92,14 +99,13 @@ public final class AdminServer implements AutoCloseable {
       URI listening = port.server(Extension.NONE).start();
       AdminServer server = new AdminServer(elector, port, listen.advertised(listening));
       // anyOf lets go of a server that is closed before its elector.
-      CompletableFuture.anyOf(ElectorView.of(elector).closing(), server.closed)
-          .thenRun(server::close);
+      CompletableFuture.anyOf(elector.closing(), server.closed).thenRun(server::close);
       return server;
     } catch (IOException e) {
       port.close();
       String at = ListenFlags.inUrl(listen.ip()) + ":" + listen.port();
       String hint =
-          ElectorView.of(elector).placement().storageName().equals("replicated_log")
+          elector.placement().storageName().equals("replicated_log")
                   && !ThisMachine.lacks(listen.ip())
               ? "; the HTTP port must differ from the log's port in log_members and log_listen"
               : "";

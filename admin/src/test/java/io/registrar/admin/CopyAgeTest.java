@@ -32,7 +32,7 @@ class CopyAgeTest {
         standby.elector.current(LONG);
         link.cutOff();
         long begun = System.nanoTime();
-        makeOld(ElectorView.of(standby.elector).copy().latest());
+        makeOld(ElectorView.of(standby.elector).localCopy().latest());
 
         HttpResponse<String> answer = standby.get("/records");
         Duration most = AGE.plusNanos(System.nanoTime() - begun);

@@ -170,7 +170,8 @@ class ExpiringRecordsTest {
   @Test
   void aReceiptIsRefusedByThePortAndLeavesACopyInAProgram() throws Exception {
     EmbeddedMaster master = lead(JOBS);
-    byte[] value = Receipt.TYPE.codec().encode(new Receipt("r", "f", "1", Instant.EPOCH, 1), null);
+    byte[] value =
+        Receipt.TYPE.codec().encode(new Receipt("r", "f", "1", Instant.EPOCH, 1, null), null);
     RecordKey aside = SetAside.keyOf(Receipt.TYPE.key("r"), value);
     String route = "/record/take-back?id=r&kind=" + Receipt.KIND;
     assertThat(master.send("POST", route, "").statusCode()).isEqualTo(403);

@@ -59,6 +59,16 @@ class ProgressTest {
     }
   }
 
+  @Test
+  void aMoveFromAProgramsOwnSourceKeepsTheElectorsName() throws Exception {
+    SharedMemory memory = new SharedMemory();
+    ElectorBuilder storage = LeaderElector.on("memory", work, memory::open).name("orders");
+    try (EmbeddedMaster master = new EmbeddedMaster(storage, Map.of()).awaitLeads()) {
+      firstLine(master, "POST", "/migrate", "{\"registry\":\"leveldb\"}");
+    }
+    assertThat(work.resolve("registry.leveldb/orders.db")).isDirectory();
+  }
+
   private String firstLine(EmbeddedMaster master, String method, String path, String body)
       throws IOException {
     HttpURLConnection call =

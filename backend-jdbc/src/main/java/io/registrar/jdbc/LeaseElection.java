@@ -204,7 +204,9 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
 
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
-    return ask("leader", Deadline.after(timeout), leases::read).map(LeaseTable.Held::holder);
+    return ask("leader", Deadline.after(timeout), leases::read)
+        .filter(held -> !leases.isAbandoned(held))
+        .map(LeaseTable.Held::holder);
   }
 
   @Override

@@ -179,6 +179,28 @@ class ElectionTest {
     }
   }
 
+  @Tag("slow")
+  @Test
+  void anAbandonedLeaseNamesNoLeader() throws Exception {
+    TestDatabase database = TestDatabase.fresh();
+    try (Storage storage = database.open(Map.of("jdbc_lease", "2secs"))) {
+      database.sql(
+          "insert into registrar_lease values ('"
+              + RegistryName.DEFAULT
+              + "', 7, 'gone', 'http://gone', now() + interval '1 year')");
+      assertThat(storage.election().leader(SOON)).isPresent();
+      Deadline.after(SOON.multipliedBy(2)).await("nobody leads", () -> isVacant(storage));
+    }
+  }
+
+  private static boolean isVacant(Storage storage) {
+    try {
+      return storage.election().leader(SOON).isEmpty();
+    } catch (StorageException e) {
+      throw new AssertionError(e);
+    }
+  }
+
   private static boolean wins(Storage storage) {
     try {
       return storage.election().campaign(B, LEASE).isPresent();

@@ -5,6 +5,7 @@ import io.registrar.spi.ClosedException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Rejects operations that could fill the disk. Native LevelDB writes through mapped files, so a
@@ -58,6 +59,7 @@ final class DiskSpaceGuard {
 
   private static final long FRESH_BYTES = 64L << 10;
 
+  private final Path directory;
   private final StoreDisk disk;
 
   /**
@@ -82,6 +84,7 @@ final class DiskSpaceGuard {
   private long checkedAtNanos;
 
   DiskSpaceGuard(Path directory) throws IOException {
+    this.directory = directory;
     this.disk = new StoreDisk(directory);
   }
 
@@ -109,12 +112,29 @@ final class DiskSpaceGuard {
         measured = measure(database);
         writtenSinceMeasured = 0;
       }
-      checkFreeSpace(size, measured + writtenSinceMeasured + size, database);
+      try {
+        checkFreeSpace(size, measured + writtenSinceMeasured + size, database);
+      } catch (UnavailableException e) {
+        writtenSinceMeasured = MEASURE_INTERVAL_BYTES; // a compaction may shrink the data
+        throw e;
+      }
       checkedAtNanos = System.nanoTime();
       writtenSinceCheck = 0;
     }
     writtenSinceMeasured += size;
     writtenSinceCheck += size;
+  }
+
+  /** Why a write of no bytes would be refused. Any thread may ask. */
+  Optional<String> whyFull(GuardedDatabase database)
+      throws IOException, ClosedException, EngineException {
+    try {
+      checkFreeSpace(0, measure(database), database);
+      return Optional.empty();
+    } catch (UnavailableException e) {
+      return Optional.of(
+          "the disk of " + directory + " is too full; see 'A full disk' in the runbook");
+    }
   }
 
   private void checkFreeSpace(long size, long data, GuardedDatabase database)

@@ -3,10 +3,10 @@ package io.registrar.leveldb;
 import io.registrar.internal.Causes;
 import io.registrar.leveldb.internal.javaengine.JavaEngineLoader;
 import io.registrar.spi.ClosedException;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,12 +35,8 @@ final class GuardedDatabase implements AutoCloseable {
   /** Keys are UTF-8, which has no byte of this value; the range of all keys has an exact size. */
   private static final Range ALL_KEYS = new Range(new byte[0], new byte[] {(byte) 0xff});
 
-  /** How much a cursor reads at once, if no entry is larger. */
-  private static final int AHEAD_BYTES = 64 << 10;
-
   private final Path directory;
   private final DB database;
-  private final EngineCalls calls;
   private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
   private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
   private boolean closed;
@@ -48,7 +44,6 @@ final class GuardedDatabase implements AutoCloseable {
   GuardedDatabase(Path directory, DB database) {
     this.directory = directory;
     this.database = database;
-    this.calls = new EngineCalls(database);
   }
 
   /** By its package, because the engine's classes have a loader of their own. */
@@ -69,9 +64,10 @@ final class GuardedDatabase implements AutoCloseable {
       super(message, cause);
     }
 
-    /** Whether a file operation has failed, which says nothing about what the files hold. */
+    /** Whether a file operation or the heap has failed, which says nothing about the files. */
     boolean isIoError() {
       return Causes.find(this, IOException.class).isPresent()
+          || Causes.find(this, OutOfMemoryError.class).isPresent()
           || String.valueOf(getMessage()).contains("IO error: "); // the native library's words
     }
   }
@@ -96,14 +92,11 @@ final class GuardedDatabase implements AutoCloseable {
   void write(Changes changes) throws ClosedException, EngineException {
     try (HeldLock held = new HeldLock(closeLock.readLock())) {
       requireOpen();
-      calls.run(
-          () -> {
-            try (WriteBatch batch = database.createWriteBatch()) {
-              changes.fill(batch);
-              database.write(batch, SYNCED);
-            }
-          });
-    } catch (RuntimeException | InternalError e) {
+      try (WriteBatch batch = database.createWriteBatch()) {
+        changes.fill(batch);
+        database.write(batch, SYNCED);
+      }
+    } catch (IOException | RuntimeException | InternalError e) {
       throw failed(e);
     }
   }
@@ -112,9 +105,19 @@ final class GuardedDatabase implements AutoCloseable {
   long tableBytes() throws ClosedException, EngineException {
     try (HeldLock held = new HeldLock(closeLock.readLock())) {
       requireOpen();
-      return calls.call(() -> database.getApproximateSizes(ALL_KEYS)[0]);
+      return database.getApproximateSizes(ALL_KEYS)[0];
     } catch (RuntimeException e) {
       throw failed(e);
+    }
+  }
+
+  /** A table in which the Java engine has found changed bytes. Empty after a close. */
+  Optional<Path> damagedTable() {
+    try (HeldLock held = new HeldLock(closeLock.readLock())) {
+      return closed || !isJavaEngine()
+          ? Optional.empty()
+          : Optional.ofNullable(database.getProperty(JavaEngineLoader.DAMAGED_TABLE))
+              .map(directory::resolve);
     }
   }
 
@@ -127,15 +130,12 @@ final class GuardedDatabase implements AutoCloseable {
   Cursor cursor() throws ClosedException, EngineException {
     try (HeldLock held = new HeldLock(closeLock.readLock())) {
       requireOpen();
-      return calls.call(
-          () -> {
-            DBIterator entries =
-                database.iterator(new ReadOptions().verifyChecksums(true).fillCache(false));
-            Cursor cursor = new Cursor(entries);
-            cursors.add(cursor);
-            entries.seekToFirst();
-            return cursor;
-          });
+      DBIterator entries =
+          database.iterator(new ReadOptions().verifyChecksums(true).fillCache(false));
+      Cursor cursor = new Cursor(entries);
+      cursors.add(cursor);
+      entries.seekToFirst();
+      return cursor;
     } catch (RuntimeException e) {
       throw failed(e);
     }
@@ -148,12 +148,16 @@ final class GuardedDatabase implements AutoCloseable {
       if (!closed) {
         closed = true;
         cursors.forEach(Cursor::end);
-        try {
-          calls.run(database::close);
-        } finally {
-          calls.close();
-        }
+        closeUnchecked(database);
       }
+    }
+  }
+
+  private static void closeUnchecked(Closeable part) {
+    try {
+      part.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -170,7 +174,6 @@ final class GuardedDatabase implements AutoCloseable {
   /** A consistent view of the database, whatever is written meanwhile. One thread reads it. */
   final class Cursor implements AutoCloseable {
     private final DBIterator entries;
-    private final Deque<Map.Entry<byte[], byte[]>> ahead = new ArrayDeque<>();
     private boolean ended;
 
     private Cursor(DBIterator entries) {
@@ -179,39 +182,25 @@ final class GuardedDatabase implements AutoCloseable {
 
     /** The next entry; empty at the end and from then on. The caller owns its arrays. */
     Optional<Map.Entry<byte[], byte[]>> next() throws ClosedException, EngineException {
-      return use(ahead::poll);
+      return use(() -> entries.hasNext() ? Optional.of(entries.next()) : Optional.empty());
     }
 
     boolean hasNext() throws ClosedException, EngineException {
-      return use(ahead::peek).isPresent();
+      return use(entries::hasNext);
     }
 
-    private Optional<Map.Entry<byte[], byte[]>> use(Supplier<Map.Entry<byte[], byte[]>> first)
-        throws ClosedException, EngineException {
+    private <T> T use(Supplier<T> read) throws ClosedException, EngineException {
       try (HeldLock held = new HeldLock(closeLock.readLock())) {
         requireOpen();
         synchronized (this) {
           if (ended) {
             throw new ClosedException("the snapshot in " + directory + " was closed");
           }
-          if (ahead.isEmpty()) {
-            calls.run(this::readAhead);
-          }
-          return Optional.ofNullable(first.get());
+          return read.get();
         }
       } catch (RuntimeException e) {
         close(); // an iterator's position is undefined after a read error
         throw failed(e);
-      }
-    }
-
-    /** Reads in bulk, because each call may cost a thread handoff. */
-    private void readAhead() {
-      int bytes = 0;
-      while (bytes < AHEAD_BYTES && entries.hasNext()) {
-        Map.Entry<byte[], byte[]> next = entries.next();
-        ahead.add(next);
-        bytes += next.getKey().length + next.getValue().length;
       }
     }
 
@@ -231,8 +220,7 @@ final class GuardedDatabase implements AutoCloseable {
       if (!ended) {
         ended = true;
         cursors.remove(this);
-        ahead.clear();
-        calls.run(entries::close);
+        closeUnchecked(entries);
       }
     }
   }

@@ -1,11 +1,11 @@
 package io.registrar.leveldb;
 
+import io.registrar.leveldb.internal.javaengine.JavaEngineChecksum;
 import java.util.zip.CRC32C;
 
 /** CRC-32C, plain for our own records, and masked as LevelDB stores it in its files. */
 final class LevelDbChecksum {
   static final int BYTES = 4;
-  private static final int MASK_DELTA = 0xa282ead8;
 
   private LevelDbChecksum() {}
 
@@ -17,14 +17,10 @@ final class LevelDbChecksum {
     return (int) crc.getValue();
   }
 
-  /** The masked checksum of a range. LevelDB masks because the data may itself contain CRCs. */
+  /** The masked checksum of a range. */
   static int masked(byte[] bytes, int from, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, from, length);
-    return mask((int) crc.getValue());
-  }
-
-  private static int mask(int crc) {
-    return Integer.rotateRight(crc, 15) + MASK_DELTA;
+    JavaEngineChecksum sum = new JavaEngineChecksum();
+    sum.update(bytes, from, length);
+    return sum.getMaskedValue();
   }
 }

@@ -1,7 +1,7 @@
 package io.registrar.leveldb;
 
+import io.registrar.disk.internal.EmptiedFile;
 import io.registrar.disk.internal.OpenedDirectory;
-import io.registrar.disk.internal.Presence;
 import io.registrar.leveldb.GuardedDatabase.EngineException;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
@@ -49,11 +49,11 @@ public final class LevelDbStorage implements Storage {
   private final Path directory;
   private final OpenedDirectory opened;
   private final OpenStore store;
+  private final LiveFiles liveFiles;
   private final FirstBytesWatch firstBytes;
   private final ReentrantLock writeLock = new ReentrantLock();
   private volatile HeadEntry head;
   private volatile boolean closed;
-  private volatile boolean deleted;
   private volatile Optional<Path> emptied = Optional.empty();
 
   private LevelDbStorage(
@@ -62,6 +62,7 @@ public final class LevelDbStorage implements Storage {
     this.directory = directory;
     this.opened = opened;
     this.store = opening.store();
+    this.liveFiles = new LiveFiles(directory, opened);
     this.firstBytes = new FirstBytesWatch(directory, opened);
     this.head = opening.head();
   }
@@ -220,35 +221,40 @@ public final class LevelDbStorage implements Storage {
     }
   }
 
-  /**
-   * LevelDB replaces {@code CURRENT} atomically, whereas the names of the others change all the
-   * time.
-   */
   @Override
   public Optional<Path> deletedFile() {
     store.checkLock(); // an idle leader would otherwise go on serving old records
-    return opened.another().or(this::deletedCurrent).or(this::emptiedFile);
+    return opened.another().or(this::deletedLiveFile).or(this::emptiedFile);
+  }
+
+  @Override
+  public Optional<String> whyUnwritable() {
+    return store.whyFull();
+  }
+
+  private Optional<Path> deletedLiveFile() {
+    return liveFiles.deleted().filter(any -> ownsFiles());
   }
 
   private Optional<Path> emptiedFile() {
-    if (emptied.isEmpty() && !closed && store.hasJavaEngine()) {
-      firstBytes
-          .emptied(store.idleAfterWrite())
-          // The files may be those of a later opening, or of a process that has taken the lock.
-          .filter(any -> !closed && store.checkLock().isEmpty())
+    if (emptied.isEmpty() && !closed) {
+      store
+          .damagedTable()
+          .map(EmptiedFile::contentsOf)
+          .or(
+              () ->
+                  store.hasJavaEngine()
+                      ? firstBytes.emptied(store.idleAfterWrite())
+                      : Optional.empty())
+          .filter(any -> ownsFiles())
           .ifPresent(contents -> emptied = Optional.of(contents));
     }
     return emptied;
   }
 
-  private Optional<Path> deletedCurrent() {
-    Path current = directory.resolve("CURRENT");
-    try {
-      deleted = !Presence.exists(current);
-    } catch (IOException e) {
-      LOG.debug("{} cannot be examined, so the last answer stands", current, e);
-    }
-    return deleted ? Optional.of(current) : Optional.empty();
+  /** The files may be those of a later opening, or of a process that has taken the lock. */
+  private boolean ownsFiles() {
+    return !closed && store.checkLock().isEmpty();
   }
 
   @Override

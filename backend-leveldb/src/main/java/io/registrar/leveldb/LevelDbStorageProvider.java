@@ -26,9 +26,9 @@ public final class LevelDbStorageProvider implements StorageProvider {
   static final StorageOption<EngineChoice> ENGINE =
       StorageOption.choice(
               "leveldb_engine",
-              "The native library, its Java port, or the one that suits the platform.",
+              "The Java port, or the native library, which is less safe; auto means java.",
               EngineChoice.class)
-          .orElse("auto");
+          .orElse("java");
 
   private final List<Integer> formats;
 
@@ -91,12 +91,9 @@ public final class LevelDbStorageProvider implements StorageProvider {
             formats,
             settings.spelling().of(PATH.name()));
     Path directory = root.path().resolve(StoreDirectory.directoryName(settings.registry()));
-    EngineChoice engine =
-        platform.get().engineFor(directory, settings.get(ENGINE), settings.spelling());
-    return LevelDbStorage.open(
-        root,
-        StoreDirectory.prepare(root, settings.registry()),
-        Engines.choose(engine, settings.spelling()));
+    platform.get().admit(directory, settings.get(ENGINE), settings.spelling());
+    Engines.Engine engine = Engines.choose(settings.get(ENGINE), settings.spelling());
+    return LevelDbStorage.open(root, StoreDirectory.prepare(root, settings.registry()), engine);
   }
 
   private static Path path(StorageSettings settings) {

@@ -11,7 +11,7 @@ import java.util.List;
  * the first invalid byte.
  */
 final class LogRecords {
-  private static final int BLOCK = 32 * 1024;
+  static final int BLOCK = 32 * 1024;
   private static final int FRAGMENT_HEADER = 7;
   private static final int FULL = 1;
   private static final int FIRST = 2;
@@ -22,12 +22,19 @@ final class LogRecords {
   private int validBytes;
   private int at;
 
-  private LogRecords(byte[] file) {
+  private LogRecords(byte[] file, int from) {
     this.file = file;
+    at = from;
+    validBytes = from;
   }
 
   static LogRecords read(byte[] file) {
-    LogRecords records = new LogRecords(file);
+    return read(file, 0);
+  }
+
+  /** Reads a part of a file that begins with a block, from the end of an earlier record. */
+  static LogRecords read(byte[] file, int from) {
+    LogRecords records = new LogRecords(file, from);
     while (records.readOne()) {}
     return records;
   }

@@ -31,21 +31,20 @@ record Platform(String system, String codePage) {
   }
 
   /**
-   * Resolves a choice for a registry's directory, which need not exist. Changes no file.
+   * Checks a choice for a registry's directory, which need not exist. Changes no file.
    *
    * @throws IncompatibleException if the store's files lie under a garbled name, or would
    */
-  EngineChoice engineFor(Path directory, EngineChoice choice, OptionSpelling spelling)
+  void admit(Path directory, EngineChoice choice, OptionSpelling spelling)
       throws IncompatibleException {
     if (system.startsWith("Windows")) {
       Path real = real(directory);
       Path garbled = real.getFileSystem().getPath(garble(real.toString()));
       requireNoStrayFiles(real, garbled);
       if (choice == EngineChoice.NATIVE) {
-        admitNative(real, garbled, spelling.of("leveldb_engine") + "=auto");
+        admitNative(real, garbled, spelling.of("leveldb_engine") + "=java");
       }
     }
-    return choice.on(system);
   }
 
   /** A directory with a store of its own stays in use, whatever is left in the garbled one. */

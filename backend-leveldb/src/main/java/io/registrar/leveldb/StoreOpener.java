@@ -69,11 +69,16 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     diskSpace.requireToOpen(check.logBytes(), check.tableBytes());
     check.torn().forEach(file -> LOG.info("{} ends in a torn write: truncating it", file));
     check.repair();
-    if (check.hasOlderLog() && engine.dropsOlderLogs()) {
+    if (check.hasOlderLog() && engine.isNative()) {
       check = null; // it holds the logs' contents, and the replay needs that heap
       call(Engines::replayLogs, directory, pathOption);
       check = StoreCheck.run(directory);
       check.repair();
+    }
+    if (engine.isNative()) {
+      check.padTables();
+    } else {
+      check.forgetLogs(); // the replay needs that heap, and the Java engine skips no log
     }
     GuardedDatabase database =
         new GuardedDatabase(directory, call(engine::open, directory, pathOption));

@@ -60,7 +60,7 @@ class EngineChangeTest {
   @ValueSource(strings = {"java", "native"})
   void aTableThatAPowerCutLeftWithItsUnusedSpaceOpensComplete(String engine) throws Exception {
     Path table = requireNonNull(miscounted());
-    TestStores.open(work).close();
+    TestStores.open(work, "registry", "native").close();
     byte[] allocated = Arrays.copyOf(Files.readAllBytes(table), 65_536);
     Files.write(table, allocated);
 
@@ -70,7 +70,7 @@ class EngineChangeTest {
   @Test
   void otherBytesAfterATableAreDamage() throws Exception {
     Path table = requireNonNull(miscounted());
-    TestStores.open(work).close();
+    TestStores.open(work, "registry", "native").close();
     Files.write(table, new byte[] {0, 1, 0}, StandardOpenOption.APPEND);
 
     assertThatThrownBy(() -> StoreCheck.run(table.getParent()))
@@ -82,7 +82,7 @@ class EngineChangeTest {
     Path table = requireNonNull(miscounted());
     long written = Files.size(table);
     assertThatNoByteCanBeChangedOrCutOff(table);
-    TestStores.open(work).close();
+    TestStores.open(work, "registry", "native").close();
     assertThat(miscounted()).isNull();
     assertThat(Files.size(table)).isEqualTo(written + TablePadding.BYTES);
     assertThatNoByteCanBeChangedOrCutOff(table);

@@ -73,14 +73,22 @@ class FileErrorTest {
     Path file = find(TestStores.files(work), name);
     Engines.Engine engine = Engines.choose(EngineChoice.NATIVE, OptionSpelling.FLAGS);
     Engines.Engine blind =
-        directory -> {
-          Path hidden = Files.move(file, work.resolve("hidden"));
-          try {
-            return engine.open(directory);
-          } finally {
-            if (name.equals("*.sst")) { // a log that it has skipped, it deletes
-              Files.move(hidden, file);
+        new Engines.Engine() {
+          @Override
+          public DB open(Path directory) throws IOException {
+            Path hidden = Files.move(file, work.resolve("hidden"));
+            try {
+              return engine.open(directory);
+            } finally {
+              if (name.equals("*.sst")) { // a log that it has skipped, it deletes
+                Files.move(hidden, file);
+              }
             }
+          }
+
+          @Override
+          public boolean isNative() {
+            return true;
           }
         };
     assertThatThrownBy(() -> TestStores.open(work, blind))

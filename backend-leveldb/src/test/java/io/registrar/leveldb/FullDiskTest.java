@@ -1,8 +1,12 @@
 package io.registrar.leveldb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchIOException;
 
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageSession;
+import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.ChildJvm;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -55,6 +59,24 @@ class FullDiskTest {
     }
     try (ChildJvm reader = ChildPrograms.start("read", directory)) {
       reader.await("record");
+    }
+  }
+
+  @Test
+  void theStorageIsUnwritableOnlyWhileTheSmallestWriteIsRefused() throws Exception {
+    mountDisk(30);
+    try (Storage storage = TestStores.open(directory);
+        StorageSession session = TestStores.acquire(storage)) {
+      leaveFree(10 << 20);
+      assertThatThrownBy(
+              () -> session.commit(TestStores.put("a", "x".repeat(3 << 20)), TestStores.SOON))
+          .isInstanceOf(UnavailableException.class);
+      assertThat(storage.whyUnwritable()).isEmpty();
+
+      leaveFree(1 << 20);
+      assertThat(storage.whyUnwritable().orElseThrow()).contains("too full");
+      leaveFree(10 << 20);
+      assertThat(storage.whyUnwritable()).isEmpty();
     }
   }
 

@@ -139,7 +139,8 @@ class LevelDbStorageTest {
     TestStores.smallStore(work);
     try (DB other =
         Engines.choose(EngineChoice.NATIVE, OptionSpelling.FLAGS).open(TestStores.files(work))) {
-      assertThatThrownBy(() -> TestStores.open(work))
+      // Within one process, only the same engine sees that lock.
+      assertThatThrownBy(() -> TestStores.open(work, "registry", "native"))
           .isInstanceOf(InUseException.class)
           .message()
           .containsSubsequence("another program holds LevelDB's LOCK", "choose another", "stop it");

@@ -24,6 +24,11 @@ final class MergingEngine implements Engines.Engine {
     return database;
   }
 
+  @Override
+  public boolean isNative() {
+    return true;
+  }
+
   /** Merges all tables, as LevelDB may on its own; returns when it is done. */
   void mergeAll() {
     requireNonNull(database).compactRange(new byte[] {0}, new byte[] {(byte) 0xff});

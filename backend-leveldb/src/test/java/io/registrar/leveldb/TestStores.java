@@ -25,7 +25,7 @@ final class TestStores {
 
   private TestStores() {}
 
-  /** Opens the default registry below a work directory, with the native library. */
+  /** Opens the default registry below a work directory, with the default engine. */
   static Storage open(Path work) throws StorageException {
     return open(work, "registry", "auto");
   }

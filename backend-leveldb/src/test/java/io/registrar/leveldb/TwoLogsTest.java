@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
@@ -88,13 +89,14 @@ class TwoLogsTest {
             .filter(entry -> !new File(entry).getName().startsWith(jar))
             .collect(joining(File.pathSeparator));
 
-    assertThat(outputOfAReader("-cp", classPath))
+    assertThat(outputOfAReader("native", "-cp", classPath))
         .anyMatch(line -> line.contains("Java port cannot be loaded"))
         .contains(summary(stored));
   }
 
-  @Test
-  void twoLogsOfTheLargestBatchesOpenInASmallHeap() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"native", "java"})
+  void twoLogsOfTheLargestBatchesOpenInASmallHeap(String engine) throws Exception {
     Map<String, String> stored = new HashMap<>();
     commitLargeBatch("older", stored);
     Path earlier = Files.createDirectory(work.resolve("earlier"));
@@ -103,7 +105,7 @@ class TwoLogsTest {
     copy(earlier, TestStores.files(work));
 
     String classPath = System.getProperty("java.class.path");
-    assertThat(outputOfAReader("-XX:+UseG1GC", "-Xmx112m", "-cp", classPath))
+    assertThat(outputOfAReader(engine, "-XX:+UseG1GC", "-Xmx112m", "-cp", classPath))
         .contains(summary(stored));
   }
 
@@ -120,12 +122,12 @@ class TwoLogsTest {
     }
   }
 
-  private List<String> outputOfAReader(String... options) throws IOException {
+  private List<String> outputOfAReader(String engine, String... options) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
     command.addAll(List.of(options));
-    command.addAll(List.of(Reader.class.getName(), work.toString()));
+    command.addAll(List.of(Reader.class.getName(), work.toString(), engine));
     Process child = new ProcessBuilder(command).redirectErrorStream(true).start();
     return child.inputReader().lines().toList();
   }
@@ -136,7 +138,10 @@ class TwoLogsTest {
 
   public static final class Reader {
     public static void main(String[] arguments) throws Exception {
-      System.out.println(summary(TestStores.contents(Path.of(arguments[0]))));
+      try (Storage storage = TestStores.open(Path.of(arguments[0]), "registry", arguments[1]);
+          Snapshot snapshot = storage.read(SOON)) {
+        System.out.println(summary(TestStores.drain(snapshot)));
+      }
     }
   }
 

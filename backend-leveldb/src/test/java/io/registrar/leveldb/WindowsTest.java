@@ -94,7 +94,7 @@ class WindowsTest {
     for (Path work : List.of(office, Files.createSymbolicLink(top.resolve("link"), office))) {
       assertThatThrownBy(() -> open(WESTERN, work, "native").close())
           .isInstanceOf(IncompatibleException.class)
-          .hasMessageContainingAll("would garble", "BÃ¼ro", "leveldb_engine=auto");
+          .hasMessageContainingAll("would garble", "BÃ¼ro", "leveldb_engine=java");
     }
     assertThat(office).isEmptyDirectory();
   }
@@ -130,7 +130,7 @@ class WindowsTest {
       try (ChildJvm writer =
           ChildJvm.startBy(List.of(), Writer.class, Duration.ofMinutes(2), options, arguments)) {
         if (engine.equals("native")) {
-          assertThat(writer.await("[main] WARN")).contains("does not flush", "leveldb_engine=auto");
+          assertThat(writer.await("[main] WARN")).contains("does not flush", "leveldb_engine=java");
         }
         writer.await("written");
         writer.kill();

@@ -1,7 +1,6 @@
 package io.registrar.zookeeper;
 
 import io.registrar.internal.CallGate;
-import io.registrar.internal.ElectionCheck;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Election;
@@ -25,7 +24,7 @@ import org.apache.zookeeper.OpResult;
  * A leader gives up as soon as its connection is lost, and at the latest when its {@link
  * SessionLease} runs out.
  */
-final class LatchElection implements Election, ElectionCheck {
+final class LatchElection implements Election {
   private final CallGate calls;
   private final EnsembleClient ensemble;
   private final Layout layout;
@@ -206,7 +205,7 @@ final class LatchElection implements Election, ElectionCheck {
   }
 
   @Override
-  public void requireUsable() throws ClosedException {
+  public void failIfReopeningIsDue() throws ClosedException {
     ensemble.requireLogin();
   }
 

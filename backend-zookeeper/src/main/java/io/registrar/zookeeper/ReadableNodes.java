@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class ReadableNodes implements AutoCloseable {
 
   private void walkUntilDone() {
     try {
-      while (!walk()) {
+      for (boolean first = true; !walk(first); first = false) {
         Thread.sleep(AFTER_FAILURE.toMillis());
       }
     } catch (InterruptedException e) {
@@ -53,13 +54,12 @@ final class ReadableNodes implements AutoCloseable {
     }
   }
 
-  private boolean walk() throws InterruptedException {
+  private boolean walk(boolean first) throws InterruptedException {
     try {
-      ZooKeeper client = ensemble.curator().getZookeeperClient().getZooKeeper();
-      if (!isReadable(client.getACL(root, new Stat()))) {
+      if (!isReadable(client().getACL(root, new Stat()))) {
         Thread.sleep(AFTER_FAILOVER.toMillis());
       }
-      long closed = closeTree(client, root);
+      long closed = closeTree(client(), root);
       if (closed > 0) {
         LOG.info("{} nodes of {} were readable without a login, and are now closed", closed, root);
       }
@@ -67,9 +67,19 @@ final class ReadableNodes implements AutoCloseable {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) { // Curator declares nothing narrower
-      LOG.debug("closing the nodes of {} has failed, and is repeated", root, e);
+      if (first) {
+        LOG.warn(
+            "nodes of {} may still be readable without a login; closing them is tried again ({})",
+            root,
+            Causes.message(e));
+      }
+      LOG.debug("closing the nodes of {} has failed", root, e);
       return false;
     }
+  }
+
+  private ZooKeeper client() throws Exception {
+    return ensemble.curator().getZookeeperClient().getZooKeeper();
   }
 
   private static long closeTree(ZooKeeper client, String path)

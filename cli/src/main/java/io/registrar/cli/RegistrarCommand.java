@@ -16,6 +16,7 @@ import io.registrar.cli.member.StatusVerb;
 import io.registrar.cli.member.UpgradeVerb;
 import io.registrar.cli.migrate.MigrateVerb;
 import io.registrar.cli.repair.DeleteVerb;
+import io.registrar.cli.repair.PutBackVerb;
 import io.registrar.cli.repair.PutVerb;
 import io.registrar.cli.repair.SetAsideVerb;
 import io.registrar.cli.repair.TakeBackVerb;
@@ -96,6 +97,7 @@ final class RegistrarCommand extends Verb {
             new DeleteVerb(),
             new SetAsideVerb(),
             new TakeBackVerb(),
+            new PutBackVerb(),
             new LogVerb()));
     tasks.put("Test a storage", List.of(new TckVerb(catalog).spec(), new CompatibilityVerb()));
     tasks.values().forEach(verbs -> verbs.forEach(line::addSubcommand));

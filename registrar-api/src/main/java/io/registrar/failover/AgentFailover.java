@@ -8,11 +8,13 @@ import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.edit.RegisteredTypes;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.operation.PruneAgents;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
 import io.registrar.record.Registry;
+import io.registrar.record.Reservation;
 import io.registrar.spi.DurationText;
 import java.time.Clock;
 import java.time.Duration;
@@ -44,7 +46,7 @@ public final class AgentFailover implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentFailover.class);
   private static final Duration TICK = Duration.ofMillis(50);
 
-  private final Registrar registrar;
+  private final LeadingRegistrar registrar;
   private final FailoverOptions options;
   private final FailoverListener listener;
   private final Clock clock;
@@ -72,7 +74,7 @@ public final class AgentFailover implements AutoCloseable {
       FailoverListener listener,
       Clock clock,
       LongSupplier nanoTime) {
-    this.registrar = registrar;
+    this.registrar = LeadingRegistrar.of(registrar);
     this.options = options;
     this.listener = listener;
     this.clock = clock;
@@ -90,6 +92,8 @@ public final class AgentFailover implements AutoCloseable {
    * Starts tracking the agents of a newly recovered registrar.
    *
    * @param clock supplies the timestamps written into records
+   * @throws IllegalArgumentException if the program has a type of its own for agents or
+   *     reservations
    */
   public static AgentFailover start(
       Registrar registrar, FailoverOptions options, FailoverListener listener, Clock clock) {
@@ -103,6 +107,9 @@ public final class AgentFailover implements AutoCloseable {
       FailoverListener listener,
       Clock clock,
       LongSupplier nanoTime) {
+    var types = new RegisteredTypes(LeadingRegistrar.of(registrar).options().types());
+    types.requireNotReplaced(Agent.TYPE);
+    types.requireNotReplaced(Reservation.TYPE); // they are pruned with their agents
     AgentFailover failover = new AgentFailover(registrar, options, listener, clock, nanoTime);
 
     failover.repeat(failover::tick, TICK);
@@ -198,7 +205,7 @@ public final class AgentFailover implements AutoCloseable {
 
   /** Runs a task or listener callback, and logs any failure so that tracking continues. */
   private void tell(Runnable listenerCall) {
-    ForeignCalls calls = TopPackage.access().behind(registrar).calls();
+    ForeignCalls calls = registrar.calls();
     guarded(() -> calls.run(CallSite.FAILOVER_LISTENER, listenerCall));
   }
 
@@ -239,7 +246,7 @@ public final class AgentFailover implements AutoCloseable {
 
   /** No agent can register once the term takes no more requests. */
   private boolean isEnding() {
-    return TopPackage.access().behind(registrar).isEnding();
+    return registrar.isEnding();
   }
 
   private void marked(String id, @Nullable Outcome<Agent> outcome, @Nullable Throwable failure) {

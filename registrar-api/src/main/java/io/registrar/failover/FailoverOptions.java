@@ -39,12 +39,11 @@ public record FailoverOptions(
    * @throws IllegalArgumentException if a duration is not positive, or the count negative
    */
   public FailoverOptions {
-    requirePositive("agent_reregister_timeout", reregisterTimeout);
-    requirePositive("registry_gc_interval", pruneInterval);
-    requirePositive("registry_max_agent_age", maxAge);
+    requirePositive("reregisterTimeout", reregisterTimeout);
+    requirePositive("pruneInterval", pruneInterval);
+    requirePositive("maxAge", maxAge);
     if (maxCount < 0) {
-      throw new IllegalArgumentException(
-          "registry_max_agent_count must be 0 or more; got " + maxCount);
+      throw new IllegalArgumentException("maxCount must be 0 or more; got " + maxCount);
     }
   }
 

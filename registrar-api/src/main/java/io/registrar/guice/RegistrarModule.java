@@ -19,7 +19,7 @@ import java.util.Set;
 /**
  * [For embedders] Binds a {@link Registrar} that leads the registry of the {@link Storage} which
  * another module binds. A bound {@link RegistrarObserver} receives its events. It stands for no
- * election; for failover, provide a {@code LeaderElector} instead.
+ * election; for failover, use {@link ElectorModule} instead.
  *
  * <p>The registrar is recovered on first injection, which blocks for as long as {@link
  * Registrar#recover} does, and fences the previous leader. A master that must run checks first

@@ -3,7 +3,6 @@ package io.registrar.internal;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.registrar.spi.Capability;
-import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
 
 /** How further masters come to use the target of a move. Stored in the source's header. */
@@ -36,7 +35,7 @@ public enum Sharing {
 
   /** How this open storage is shared. */
   public static Sharing of(Storage storage) {
-    if (storage instanceof MembershipAdmin) {
+    if (storage.membershipAdmin().isPresent()) {
       return MEMBERS;
     }
     return storage.capabilities().contains(Capability.SHARED) ? ALL : NONE;

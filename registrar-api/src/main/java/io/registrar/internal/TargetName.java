@@ -7,17 +7,11 @@ import java.util.Optional;
  * The name that a move or a restore gives a registry. Operators must hear of a change, because a
  * master that keeps the former name finds an empty storage, and leads it if it has no witness.
  *
- * @param former empty if it is not known, as for a snapshot or an embedder's own source
+ * @param former empty if it is not known, as for a snapshot
  */
 public record TargetName(Optional<RegistryName> former, RegistryName name) {
-  /** What to say before the work begins, if the name changes or may do so by default. */
+  /** What to say before the work begins, if the name changes. */
   public Optional<String> warning() {
-    if (former.isEmpty() && name.equals(RegistryName.DEFAULT)) {
-      return Optional.of(
-          "note: the registry will be named '"
-              + name
-              + "', whatever its name was; masters with another registry name will not find its records");
-    }
     return former
         .filter(old -> !old.equals(name))
         .map(

@@ -5,14 +5,6 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistryMove;
-import io.registrar.internal.outcome.SharedFuture;
-import io.registrar.leader.internal.ElectorView;
-import io.registrar.leader.internal.StarterHooks;
-import io.registrar.leader.internal.loop.AwaitedLead;
-import io.registrar.leader.internal.loop.ElectorLoop;
-import io.registrar.leader.internal.loop.ElectorState;
-import io.registrar.leader.internal.loop.Reads;
-import io.registrar.leader.internal.state.ElectorSettings;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
@@ -22,16 +14,15 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
-import io.registrar.watch.internal.WatchedRecords;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * [For embedders] The place to start: it keeps an application's official records, on one instance
@@ -56,20 +47,11 @@ import java.util.function.Supplier;
  *
  * <p>The election picks the leader, but only the storage's fencing decides who can write: a deposed
  * master cannot commit, even before it notices. Thread-safe.
+ *
+ * <p>A test may fake or wrap this interface, to which a later release may add methods. The admin
+ * port, the meters and the integrations need the real one.
  */
-public class LeaderElector implements AutoCloseable {
-  private final ElectorLoop loop;
-  private final ElectorState state;
-  private final Reads reads;
-  private final SharedFuture<LeaderEnd> ended;
-
-  private LeaderElector(ElectorLoop loop) {
-    this.reads = new Reads(loop);
-    this.loop = loop;
-    this.state = loop.state;
-    this.ended = new SharedFuture<>(loop.ended());
-  }
-
+public interface LeaderElector extends AutoCloseable {
   /**
    * Begins to set up an elector.
    *
@@ -80,9 +62,10 @@ public class LeaderElector implements AutoCloseable {
    * @param workDirectory this instance's own; it is created if need be. The log and LevelDB keep
    *     the records there, so they need a disk that lasts. On other storages, a master that loses
    *     the directory loses its witness.
-   * @param options the storage's, by name, such as {@code log_members} or {@code log-members}
+   * @param options the storage's and the elector's own, by name, such as {@code log_members} or
+   *     {@code registry-store-timeout}; one that is given wins over the builder's call
    */
-  public static ElectorBuilder on(String storage, Path workDirectory, Map<String, String> options) {
+  static ElectorBuilder on(String storage, Path workDirectory, Map<String, String> options) {
     return new ElectorBuilder(storage, workDirectory, options);
   }
 
@@ -92,7 +75,7 @@ public class LeaderElector implements AutoCloseable {
    *
    * @since 1.1.0
    */
-  public static ElectorBuilder on(
+  static ElectorBuilder on(
       StorageProvider storage, Path workDirectory, Map<String, String> options) {
     return new ElectorBuilder(storage, workDirectory, options);
   }
@@ -102,41 +85,8 @@ public class LeaderElector implements AutoCloseable {
    *
    * @param storage the name under which the witness remembers it, which must never change
    */
-  public static ElectorBuilder on(String storage, Path workDirectory, StorageSource source) {
+  static ElectorBuilder on(String storage, Path workDirectory, StorageSource source) {
     return new ElectorBuilder(storage, workDirectory, source);
-  }
-
-  static LeaderElector begin(
-      StorageSource source, ElectorSettings settings, LeaderListener listener) {
-    return new Viewable(new ElectorLoop(source, settings, listener).begin());
-  }
-
-  /** Gives our own modules the {@link ElectorView} without adding a public method for it. */
-  private static final class Viewable extends LeaderElector
-      implements ElectorView.Source, StarterHooks {
-    Viewable(ElectorLoop loop) {
-      super(loop);
-    }
-
-    @Override
-    public ElectorView view() {
-      return super.state;
-    }
-
-    @Override
-    public void markEnding() {
-      super.loop.term.markEnding();
-    }
-
-    @Override
-    public boolean neverLeads() {
-      return super.state.neverLeads();
-    }
-
-    @Override
-    public boolean isCalledByListener() {
-      return super.loop.term.isCalledByListener();
-    }
   }
 
   /**
@@ -146,18 +96,14 @@ public class LeaderElector implements AutoCloseable {
    * @throws UnavailableException if the time is up or the elector has ended, and at once if it
    *     never leads, or cannot read a record that has not been repaired; the message says why
    */
-  public Registrar awaitLead(Duration timeout) throws UnavailableException, InterruptedException {
-    return AwaitedLead.within(timeout, loop);
-  }
+  Registrar awaitLead(Duration timeout) throws UnavailableException, InterruptedException;
 
   /**
    * The registrar, present from just before {@link LeaderListener#startLeading} until this master
    * must stop leading. Do not close it: that gives up the lead. The elector closes it when the term
    * ends. Does not block.
    */
-  public Optional<Registrar> registrar() {
-    return loop.registrar();
-  }
+  Optional<Registrar> registrar();
 
   /**
    * Whether the {@linkplain ElectorBuilder#address(CompletableFuture) address} is still to come.
@@ -166,14 +112,10 @@ public class LeaderElector implements AutoCloseable {
    *
    * @since 1.3.0
    */
-  public boolean awaitsAddress() {
-    return loop.awaitsAddress();
-  }
+  boolean awaitsAddress();
 
   /** Whether this master leads, and whether it is in order, or why not. Does not block. */
-  public LeaderHealth health() {
-    return state.health();
-  }
+  LeaderHealth health();
 
   /**
    * What is wrong without necessarily taking this master out of order, each as a sentence for an
@@ -183,9 +125,7 @@ public class LeaderElector implements AutoCloseable {
    *
    * @since 1.2.0
    */
-  public List<String> warnings() {
-    return state.warnings();
-  }
+  List<String> warnings();
 
   /**
    * Adds a source of the embedder's own to {@link #warnings}, for the rest of this elector's life.
@@ -194,9 +134,7 @@ public class LeaderElector implements AutoCloseable {
    *     thread, and must neither block nor throw
    * @since 1.3.0
    */
-  public void warnOf(Supplier<Optional<String>> source) {
-    state.warnOf(Objects.requireNonNull(source, "source"));
-  }
+  void warnOf(Supplier<Optional<String>> source);
 
   /**
    * Takes this master out of order until the result is closed, for a reason that only the embedder
@@ -206,9 +144,7 @@ public class LeaderElector implements AutoCloseable {
    * @param why a sentence for operators, without a full stop
    * @since 1.2.0
    */
-  public Watch outOfOrder(String why) {
-    return state.outOfOrder(why);
-  }
+  Watch outOfOrder(String why);
 
   /**
    * Asks to keep the lead for work that must end under it. Until the result is closed, {@link
@@ -219,9 +155,7 @@ public class LeaderElector implements AutoCloseable {
    *     lead
    * @since 1.2.0
    */
-  public Optional<Watch> holdLead() {
-    return loop.holdLead();
-  }
+  Optional<Watch> holdLead();
 
   /**
    * The current leader, which may be this master; empty if there is none or the storage has no
@@ -229,11 +163,7 @@ public class LeaderElector implements AutoCloseable {
    *
    * @throws UnavailableException if the leader cannot be determined now
    */
-  public Optional<Candidate> leader() throws UnavailableException {
-    return loop.registrar().isPresent()
-        ? Optional.of(state.candidates.self())
-        : state.candidates.leader();
-  }
+  Optional<Candidate> leader() throws UnavailableException;
 
   /**
    * The records with every write that was acknowledged anywhere before this call began. That holds
@@ -245,9 +175,7 @@ public class LeaderElector implements AutoCloseable {
    * @param timeout more than zero; it includes any failover that the call must wait for
    * @throws UnavailableException if they cannot be had in that time
    */
-  public Registry current(Duration timeout) throws UnavailableException, InterruptedException {
-    return reads.current(timeout);
-  }
+  Registry current(Duration timeout) throws UnavailableException, InterruptedException;
 
   /**
    * Returns this master's copy of the records, which may be stale. A standby refreshes a copy that
@@ -255,14 +183,10 @@ public class LeaderElector implements AutoCloseable {
    *
    * @throws UnavailableException if the read fails and there is no earlier copy
    */
-  public RegistryCopy copy() throws UnavailableException {
-    return reads.copy();
-  }
+  RegistryCopy copy() throws UnavailableException;
 
   /** The last copy, however old; nothing is read, and nothing blocks. */
-  public Optional<RegistryCopy> lastCopy() {
-    return reads.lastCopy();
-  }
+  Optional<RegistryCopy> lastCopy();
 
   /**
    * Tells a listener of the records of a type, as soon as this master has them, and then of each
@@ -272,9 +196,7 @@ public class LeaderElector implements AutoCloseable {
    * <p>A standby follows the storage. If the storage cannot be followed, it reads all records again
    * when they have changed, at most once per {@link ElectorBuilder#copyAge(Duration)}.
    */
-  public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return reads.watch(WatchedRecords.of(type), listener);
-  }
+  <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener);
 
   /**
    * As {@link #watch}, for a client that has seen an earlier state, at this master or at another.
@@ -290,50 +212,35 @@ public class LeaderElector implements AutoCloseable {
    * @throws IllegalArgumentException if it is no position
    * @since 1.2.0
    */
-  public <V> Watch watchAfter(
-      RecordType<V> type, String position, Consumer<Watch.Event<V>> listener) {
-    return reads.resume(this, type, position, listener);
-  }
+  <V> Watch watchAfter(RecordType<V> type, String position, Consumer<Watch.Event<V>> listener);
 
   /** As {@link #watch}, for the records of every kind, with their values as they are stored. */
-  public Watch watchAll(Consumer<Watch.Update<byte[]>> listener) {
-    return reads.watch(WatchedRecords.ALL, listener);
-  }
+  Watch watchAll(Consumer<Watch.Update<byte[]>> listener);
 
   /**
    * The members of the storage, to list or change them; empty if it has none, or is not open. Ask
    * again for each use, because the elector may reopen the storage. Does not block.
    */
-  public Optional<MembershipAdmin> membership() {
-    return state.storage.members();
-  }
+  Optional<MembershipAdmin> membership();
 
   /** The {@linkplain Storage#gauges storage's gauges}; none while it is not open. */
-  public Map<String, Long> storageGauges() {
-    return state.storage.open().map(open -> open.storage().gauges()).orElse(Map.of());
-  }
+  Map<String, Long> storageGauges();
 
   /**
    * Tells an observer of the last recovery, and then of the events of all terms, until the result
    * is closed. Does not block.
    */
-  public Watch observe(RegistrarObserver observer) {
-    return state.observe(observer);
-  }
+  Watch observe(RegistrarObserver observer);
 
   /** As {@link #handOver}, but then {@link AfterLostLead} applies. */
-  public void resign() {
-    loop.term.resign();
-  }
+  void resign();
 
   /**
    * Hands over the lead, if this master leads and the storage has an election, and stands by.
    * Queued operations are committed and answered first. Other masters have ten seconds to take
    * over. Does not block.
    */
-  public void handOver() {
-    loop.term.handOver();
-  }
+  void handOver();
 
   /**
    * Moves the registry as {@link RegistryMove} does, and then leads it on the target without
@@ -349,10 +256,8 @@ public class LeaderElector implements AutoCloseable {
    * @throws StorageException if this master does not lead, or the target fails or is not empty
    * @throws RegistrarException as {@link RegistryMove#run}
    */
-  public RegistryMove.Moved move(StorageSource target, RegistryMove.Place place, Progress progress)
-      throws StorageException, RegistrarException, InterruptedException {
-    return loop.move(target, place, progress);
-  }
+  RegistryMove.Moved move(StorageSource target, RegistryMove.Place place, Progress progress)
+      throws StorageException, RegistrarException, InterruptedException;
 
   /**
    * Hands over and leaves the election, but goes on following the records and reporting the leader,
@@ -360,16 +265,34 @@ public class LeaderElector implements AutoCloseable {
    * {@link #close}; if called from the {@link LeaderListener}, completes after the callback
    * returns. Idempotent.
    */
-  public void standDown() {
-    loop.standDown();
-  }
+  void standDown();
 
   /**
    * Completes with the reason once the elector has ended and released everything but the storage.
    * Never completes exceptionally. It may be polled, as {@link Registrar#terminated} may.
    */
-  public CompletableFuture<LeaderEnd> ended() {
-    return ended.copy();
+  CompletableFuture<LeaderEnd> ended();
+
+  /**
+   * Waits until this elector has ended, closes it, and logs why. A shutdown of the JVM, as at
+   * SIGTERM, ends it gracefully meanwhile.
+   *
+   * @return the status for {@link System#exit}: 0 if the end was asked for, and otherwise 1
+   * @since 2.0.0
+   */
+  default int awaitExit() {
+    try {
+      Runtime.getRuntime().addShutdownHook(new Thread(this::close, "registrar-stop"));
+    } catch (IllegalStateException shuttingDown) {
+      close();
+    }
+    LeaderEnd end = ended().join();
+    close();
+    if (end.next() == LeaderEnd.Next.NOTHING) {
+      return 0;
+    }
+    LoggerFactory.getLogger(LeaderElector.class).error("exiting: {}", end.explanation());
+    return 1;
   }
 
   /**
@@ -381,7 +304,5 @@ public class LeaderElector implements AutoCloseable {
    * call waits as the first does, unless a {@link LeaderListener} makes it.
    */
   @Override
-  public void close() {
-    loop.close();
-  }
+  void close();
 }

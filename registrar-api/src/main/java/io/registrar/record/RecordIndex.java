@@ -33,6 +33,15 @@ public final class RecordIndex<V> {
     return new RecordIndex<>(type, keys);
   }
 
+  /**
+   * The type whose records it finds.
+   *
+   * @since 2.0.0
+   */
+  public RecordType<V> type() {
+    return type;
+  }
+
   String kind() {
     return type.kind();
   }

@@ -13,43 +13,34 @@ import java.util.stream.Stream;
  * @param epoch the epoch of the leader that holds this view
  * @param records the records themselves
  */
-public record Registry(long version, long epoch, Records records) {
-  /**
-   * The record of this type and id.
-   *
-   * @throws IllegalArgumentException if the id is malformed
-   */
+public record Registry(long version, long epoch, Records records)
+    implements RegistryView<IllegalArgumentException> {
+  @Override
   public <V> Optional<V> get(RecordType<V> type, String id) {
     return records.get(type, id);
   }
 
-  /**
-   * All records of a type, in the order of their ids' bytes; read lazily. Agents are decoded on
-   * each read.
-   */
+  @Override
   public <V> Stream<V> all(RecordType<V> type) {
     return records.all(type);
   }
 
-  /**
-   * The records of a type whose ids come after this one, in the order of their ids' bytes; read
-   * lazily. With the last id of one page, this is the next.
-   */
+  @Override
   public <V> Stream<V> after(RecordType<V> type, String id) {
     return records.after(type, id);
   }
 
-  /** The records of a type whose ids begin with this text, in the order of their ids' bytes. */
+  @Override
   public <V> Stream<V> withPrefix(RecordType<V> type, String prefix) {
     return records.withPrefix(type, prefix);
   }
 
-  /** The records that have this key in an index, in the order of their ids' bytes. */
+  @Override
   public <V> List<V> lookUp(RecordIndex<V> index, String key) {
     return records.lookUp(index, key);
   }
 
-  /** How many records of a type there are. */
+  @Override
   public int count(RecordType<?> type) {
     return records.count(type.kind());
   }

@@ -102,4 +102,22 @@ public interface Election {
     throw new NotSupportedException(
         "this storage's election cannot end another process's leadership: its lease must expire");
   }
+
+  /**
+   * Tells a master that does not campaign what a campaign would, if {@link #leader} takes that
+   * failure for an outage. Does not block.
+   *
+   * @throws ClosedException if the storage must be reopened
+   * @since 2.0.0
+   */
+  default void failIfReopeningIsDue() throws ClosedException {}
+
+  /**
+   * The hints of the replicated log's candidates, which a wrapper should pass on.
+   *
+   * @hidden
+   */
+  default Optional<Succession> succession() {
+    return this instanceof Succession own ? Optional.of(own) : Optional.empty();
+  }
 }

@@ -10,6 +10,13 @@ public interface OptionSpelling {
   /** The flags of a command line: {@code --log_members}. */
   OptionSpelling FLAGS = name -> "--" + name;
 
+  /**
+   * The admin port's options among {@code RegistrarFlags}: {@code --admin_port}.
+   *
+   * @since 2.0.0
+   */
+  OptionSpelling ADMIN_FLAGS = name -> name.equals("registry") ? "--registry" : "--admin_" + name;
+
   /** The keys of a map: {@code log_members}. */
   OptionSpelling KEYS = name -> name.equals("registry") ? "storage" : name;
 

@@ -94,6 +94,36 @@ public interface Storage extends AutoCloseable {
   ChangeFeed changes(long afterVersion) throws StorageException;
 
   /**
+   * How to learn which records have changed, if the storage can tell. Constant; does not block.
+   *
+   * @return by default this storage, if it implements that interface
+   * @since 2.0.0
+   */
+  default Optional<MergedChanges> mergedFeed() {
+    return this instanceof MergedChanges own ? Optional.of(own) : Optional.empty();
+  }
+
+  /**
+   * How to read the head without the records, if that is cheaper. Constant; does not block.
+   *
+   * @return by default this storage, if it implements that interface
+   * @since 2.0.0
+   */
+  default Optional<HeadLookup> headLookup() {
+    return this instanceof HeadLookup own ? Optional.of(own) : Optional.empty();
+  }
+
+  /**
+   * How to list and change the members, if the storage has any. Constant; does not block.
+   *
+   * @return by default this storage, if it implements that interface
+   * @since 2.0.0
+   */
+  default Optional<MembershipAdmin> membershipAdmin() {
+    return this instanceof MembershipAdmin own ? Optional.of(own) : Optional.empty();
+  }
+
+  /**
    * The members known to run an older release, which a new format would lock out. Each is described
    * by the start of a sentence for the operator, such as {@code member 3 speaks version 1 of the
    * protocol}. Does not block; may be called by any thread.
@@ -173,6 +203,18 @@ public interface Storage extends AutoCloseable {
    * @since 1.7.0
    */
   default Optional<Path> deletedFile() {
+    return Optional.empty();
+  }
+
+  /**
+   * Why even the smallest commit would be refused now, as on a full disk, although the session goes
+   * on. While the result is present, the master is out of order. It must become empty again without
+   * a commit. The text has no full stop. Called as {@link #deletedFile} is.
+   *
+   * @return empty by default
+   * @since 2.0.0
+   */
+  default Optional<String> whyUnwritable() {
     return Optional.empty();
   }
 

@@ -5,7 +5,10 @@ import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Limits;
+import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -23,33 +26,13 @@ import java.util.Set;
  * storage. A test overrides the calls that it wants to observe or make fail. A subclass that lowers
  * {@link #limits} must lower {@link #usualBatch} too.
  *
- * <p><b>The delegate's other interfaces are not forwarded.</b> The registrar finds them with {@code
- * instanceof}, so a wrapped storage loses these abilities without a warning:
+ * <p>The delegate's {@link #mergedFeed}, {@link #headLookup} and {@link #membershipAdmin} are kept
+ * too, unless the subclass implements such an interface itself. So a subclass that must see every
+ * read overrides the first two as well.
  *
- * <ul>
- *   <li>{@link io.registrar.spi.MergedChanges}, of SQL and ZooKeeper. A standby no longer follows a
- *       feed of changes, so it must read all records to bring its copy up to date, also when it
- *       takes over.
- *   <li>{@link io.registrar.spi.HeadLookup}, of SQL and ZooKeeper. Each question for the version or
- *       the header becomes a {@link #read}, which fetches all records. A standby asks one for each
- *       current read.
- *   <li>{@link io.registrar.spi.MembershipAdmin}, of the replicated log. The admin port can neither
- *       list nor change the members, and a master cannot tell whether its member votes. After a
- *       move away from the log, a master closes its member at once, perhaps before the others have
- *       learned of the move. After a move to the log, other masters get the wrong advice on how to
- *       join.
- * </ul>
- *
- * <p>To keep one of these, a subclass implements that interface and forwards its methods to the
- * delegate. It must do so only if the delegate implements it, so storages with different interfaces
- * need different subclasses.
- *
- * <p>Sessions, snapshots, feeds and the election are returned as they are, and lose nothing unless
- * a subclass wraps them too. A wrapped session, snapshot or feed of the replicated log then copies
- * each value, unless it implements its interface in {@link io.registrar.spi.SharedArrays}. A
- * wrapped election of the log loses the internal hints by which masters leave the lead to a better
- * candidate, and by which a leader with a slow disk hands over. Fencing depends on none of these
- * abilities.
+ * <p>Sessions, snapshots, feeds and the election are returned as they are. If a subclass wraps a
+ * session, snapshot or feed of the replicated log, each value is copied, unless the wrapper
+ * implements its interface in {@link io.registrar.spi.SharedArrays}.
  */
 public abstract class ForwardingStorage implements Storage {
   private final Storage delegate;
@@ -96,6 +79,21 @@ public abstract class ForwardingStorage implements Storage {
   }
 
   @Override
+  public Optional<MergedChanges> mergedFeed() {
+    return Storage.super.mergedFeed().or(delegate::mergedFeed);
+  }
+
+  @Override
+  public Optional<HeadLookup> headLookup() {
+    return Storage.super.headLookup().or(delegate::headLookup);
+  }
+
+  @Override
+  public Optional<MembershipAdmin> membershipAdmin() {
+    return Storage.super.membershipAdmin().or(delegate::membershipAdmin);
+  }
+
+  @Override
   public List<String> olderMembers() {
     return delegate.olderMembers();
   }
@@ -123,6 +121,11 @@ public abstract class ForwardingStorage implements Storage {
   @Override
   public Optional<Path> deletedFile() {
     return delegate.deletedFile();
+  }
+
+  @Override
+  public Optional<String> whyUnwritable() {
+    return delegate.whyUnwritable();
   }
 
   @Override

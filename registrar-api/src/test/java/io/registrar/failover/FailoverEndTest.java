@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.MarkAgentGone;
 import io.registrar.record.Agent;
@@ -74,7 +74,7 @@ class FailoverEndTest implements FailoverListener {
   }
 
   private void markEnding() {
-    TopPackage.access().behind(registrar).markEnding();
+    LeadingRegistrar.of(registrar).markEnding();
   }
 
   /** The agents' time is up from the second reading of the clock on. */

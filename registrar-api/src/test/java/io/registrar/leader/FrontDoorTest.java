@@ -112,11 +112,11 @@ class FrontDoorTest {
   }
 
   @Test
-  void aReservedKindIsRefusedWithTheList() {
-    var agent = RecordType.json("agent", Flag.class, Flag::name);
-    assertThatThrownBy(LeaderElector.on("in_memory", work, Map.of()).types(agent)::start)
+  void aReservedKindIsRefused() {
+    var master = RecordType.json("master", Flag.class, Flag::name);
+    assertThatThrownBy(LeaderElector.on("in_memory", work, Map.of()).types(master)::start)
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContainingAll("'agent' is reserved", "machine", "quota", "weight");
+        .hasMessageContainingAll("'master' is reserved", "my-master");
   }
 
   @Test

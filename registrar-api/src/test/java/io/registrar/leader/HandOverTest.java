@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
-import io.registrar.internal.Succession;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.Candidate;
@@ -13,6 +12,7 @@ import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.Succession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.testing.ForwardingStorage;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Principal;
-import io.registrar.internal.ElectionCheck;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.ClosedException;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,9 +108,9 @@ class NeverLeadTest {
     return (Election)
         Proxy.newProxyInstance(
             Election.class.getClassLoader(),
-            new Class<?>[] {Election.class, ElectionCheck.class},
+            new Class<?>[] {Election.class},
             (proxy, method, arguments) -> {
-              if (method.getName().equals("requireUsable")) {
+              if (method.getName().equals("failIfReopeningIsDue")) {
                 throw new ClosedException("its replica has failed");
               }
               return method.invoke(plain, arguments);
@@ -132,6 +132,9 @@ class NeverLeadTest {
             new Class<?>[] {Storage.class, MembershipAdmin.class},
             (proxy, method, arguments) -> {
               try {
+                if (method.getName().equals("membershipAdmin")) {
+                  return Optional.of(proxy);
+                }
                 return method.getName().equals("members")
                     ? List.of()
                     : method.invoke(plain, arguments);

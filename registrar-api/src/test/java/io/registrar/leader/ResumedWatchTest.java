@@ -171,11 +171,15 @@ class ResumedWatchTest {
 
   @Test
   void onlyACurrentReadProvesThatAPositionWasLost() throws Exception {
-    var earlier = ElectorView.of(leader).copy().last().orElseThrow();
+    var earlier = ElectorView.of(leader).localCopy().last().orElseThrow();
     put(SHARD, "new");
     String reached = positionAt(leader);
     assertThat(
-            Resumption.of(leader, WatchPosition.parse(reached), earlier, System.nanoTime())
+            Resumption.of(
+                    ElectorView.of(leader),
+                    WatchPosition.parse(reached),
+                    earlier,
+                    System.nanoTime())
                 .wentBack())
         .as("the leader has reached it meanwhile")
         .isFalse();
@@ -183,19 +187,20 @@ class ResumedWatchTest {
     memory.cutOff();
     String[] parts = reached.split(":", -1);
     var ahead = WatchPosition.parse(parts[0] + ":1:999:" + parts[3]);
-    assertThat(Resumption.of(leader, ahead, earlier, System.nanoTime()).wentBack())
+    assertThat(Resumption.of(ElectorView.of(leader), ahead, earlier, System.nanoTime()).wentBack())
         .as("a successor may have reached it")
         .isFalse();
   }
 
   @Test
   void aStandbyThatHasReachedAPositionMeanwhileDoesNotCallItLost() throws Exception {
-    var earlier = ElectorView.of(standby).copy().last().orElseThrow();
+    var earlier = ElectorView.of(standby).localCopy().last().orElseThrow();
     put(SHARD, "new");
     var reached = WatchPosition.parse(positionAt(leader));
     standby.current(LONG);
     long longAgo = System.nanoTime() - Duration.ofHours(1).toNanos();
-    assertThat(Resumption.of(standby, reached, earlier, longAgo).wentBack()).isFalse();
+    assertThat(Resumption.of(ElectorView.of(standby), reached, earlier, longAgo).wentBack())
+        .isFalse();
   }
 
   @Test

@@ -9,7 +9,7 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.UnavailableException;
@@ -62,7 +62,7 @@ class ShutdownTest {
     Future<Boolean> returned = blockedIn(closes ? elector::close : elector::standDown);
     assertThat(elector.holdLead()).isEmpty();
     assertThat(elector.registrar()).containsSame(term);
-    assertThat(TopPackage.access().behind(term).isEnding()).as("expiry has stopped").isFalse();
+    assertThat(LeadingRegistrar.of(term).isEnding()).as("expiry has stopped").isFalse();
 
     hold.close();
     assertThat(master.awaitStop(1).reason()).isEqualTo(LeaderEnd.Reason.CLOSED);

@@ -7,7 +7,6 @@ import io.registrar.CapturedLog;
 import io.registrar.ClaimingStorage;
 import io.registrar.Registrar;
 import io.registrar.leader.internal.candidacy.Candidacy;
-import io.registrar.leader.internal.loop.ElectorLoop;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.UpdateWeights;
 import io.registrar.record.Weight;
@@ -271,7 +270,7 @@ class TroublesTest {
   @Test
   void aSharedStorageWithoutAnElectionIsWarnedOfAtTheStart() throws Exception {
     StorageSource shared = () -> new ClaimingStorage(memory.open(), Capability.SHARED);
-    try (var log = new CapturedLog(ElectorLoop.class.getName());
+    try (var log = new CapturedLog("io.registrar.leader.internal.loop.ElectorLoop");
         var master = LeaderElector.on("memory", work, shared).start()) {
       master.awaitLead(LONG);
       assertThat(log.lines())

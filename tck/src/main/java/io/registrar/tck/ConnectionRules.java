@@ -1,7 +1,6 @@
 package io.registrar.tck;
 
 import io.registrar.spi.Capability;
-import io.registrar.spi.HeadLookup;
 import io.registrar.tck.network.Fate;
 import io.registrar.tck.network.FaultEnumeration;
 import io.registrar.tck.network.ProxiedEngine;
@@ -61,7 +60,7 @@ interface ConnectionRules extends RuleGroup {
           "pages of different versions, a broken stream that is taken for its end, and answers from a cache")
   default void rule_4_2_aReadIsOfOneVersionAtEveryExchange() throws Exception {
     underTest().offeredConnection();
-    boolean heads = underTest().openUnwrapped() instanceof HeadLookup;
+    boolean heads = underTest().openUnwrapped().headLookup().isPresent();
     enumerate(
         "reads",
         SpiCall.READ_PAGES.to(heads ? SpiCall.READ_HEAD : SpiCall.READ_LARGE_VALUES),

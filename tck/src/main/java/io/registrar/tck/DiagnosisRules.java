@@ -36,6 +36,7 @@ interface DiagnosisRules extends RuleGroup {
     for (int i = 0; i < 3; i++) {
       commit(session, Samples.put("a", "value " + i));
       assertEquals(Optional.empty(), storage.deletedFile(), "deletedFile() after a commit");
+      assertEquals(Optional.empty(), storage.whyUnwritable(), "whyUnwritable() after a commit");
     }
     storage.close();
     storage.deletedFile();

@@ -2,7 +2,6 @@ package io.registrar.tck;
 
 import io.registrar.spi.Capability;
 import io.registrar.spi.IncompatibleException;
-import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.tck.history.PatientOpen;
 import io.registrar.tck.network.Fate;
@@ -94,7 +93,7 @@ interface EngineRules extends RuleGroup {
     if (storage.capabilities().contains(Capability.CHANGES)) {
       calls.add(SpiCall.FEED_LIVE);
     }
-    if (storage instanceof MergedChanges) {
+    if (storage.mergedFeed().isPresent()) {
       calls.add(SpiCall.MERGED_LIVE);
     }
     if (storage.capabilities().contains(Capability.ELECTION)) {

@@ -2,7 +2,6 @@ package io.registrar.tck;
 
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
-import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.util.Arrays;
@@ -29,12 +28,14 @@ enum FeedKind {
   }
 
   ChangeFeed open(Storage own, long after) throws StorageException {
-    return this == MERGED ? ((MergedChanges) own).mergedChanges(after) : own.changes(after);
+    return this == MERGED
+        ? own.mergedFeed().orElseThrow().mergedChanges(after)
+        : own.changes(after);
   }
 
   private boolean isOfferedBy(Storage own) {
     return this == MERGED
-        ? own instanceof MergedChanges
+        ? own.mergedFeed().isPresent()
         : own.capabilities().contains(Capability.CHANGES);
   }
 }

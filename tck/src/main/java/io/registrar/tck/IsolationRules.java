@@ -87,11 +87,12 @@ interface IsolationRules extends RuleGroup {
   private void mustShowItsOwn(Storage own, FeedReplay replay, long epoch) throws Exception {
     RegistryUnderTest.read(underTest().steady(own))
         .mustBe(replay.latest(), "a registry beside others");
-    if (own instanceof HeadLookup lookup) {
+    if (own.headLookup().isPresent()) {
       Duration timeout = RegistryUnderTest.timeout();
       Assertions.assertEquals(
           new HeadLookup.Head(replay.version(), epoch, replay.latest().header()),
-          RetryBudget.with("readHead", timeout, () -> lookup.readHead(timeout)),
+          RetryBudget.with(
+              "readHead", timeout, () -> own.headLookup().orElseThrow().readHead(timeout)),
           "the head of a registry beside others");
     }
     for (FeedKind kind : FeedKind.of(own)) {

@@ -141,7 +141,8 @@ final class LedRegistry {
   }
 
   /**
-   * Whether the storage by itself shows what was written, to a reader and at a fence, or refuses.
+   * Whether the storage handles the harm without a registrar's checks: it either fails, or gives
+   * all that was written, both in a read and in a new session's snapshot.
    */
   private boolean isWholeOrRefused(String what) {
     try (Storage storage = target.openSteadily()) {

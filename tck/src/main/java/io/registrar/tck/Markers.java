@@ -19,7 +19,9 @@ final class Markers {
 
   private final int sharedRecords;
 
-  /** Batches that write this many shared records, besides their own one. */
+  /**
+   * @param sharedRecords how many records every batch overwrites
+   */
   Markers(int sharedRecords) {
     this.sharedRecords = sharedRecords;
   }

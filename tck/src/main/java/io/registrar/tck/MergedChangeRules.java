@@ -69,7 +69,7 @@ interface MergedChangeRules extends RuleGroup {
       }
     }
     StorageSession session = RegistryUnderTest.lead(storage);
-    try (ChangeFeed beyond = ((MergedChanges) own).mergedChanges(replay.version() + 1)) {
+    try (ChangeFeed beyond = own.mergedFeed().orElseThrow().mergedChanges(replay.version() + 1)) {
       for (Batch batch : ReplayRules.small(3)) {
         ChangeEvent told = next(beyond, Deadline.scaled(OutcomeRules.MARGIN));
         Assertions.assertInstanceOf(ChangeEvent.StartFromSnapshot.class, told, "from beyond");

@@ -116,8 +116,9 @@ interface SharedRules extends RuleGroup {
       for (int n = 1; n <= 50; n++) {
         writer.send("commit " + n);
         writer.await("committed " + n);
-        if (n % 5 == 0 && unwrapped instanceof HeadLookup lookup) {
-          headMustBeCurrent(lookup, storage, "another process's commit");
+        if (n % 5 == 0 && unwrapped.headLookup().isPresent()) {
+          headMustBeCurrent(
+              unwrapped.headLookup().orElseThrow(), storage, "another process's commit");
         }
         RegistryContents state = RegistryUnderTest.read(storage);
         Assertions.assertTrue(Markers.has(state, n), "commit " + n + " was acknowledged before");
@@ -131,9 +132,8 @@ interface SharedRules extends RuleGroup {
       lookAt = "a head that is cached, or refreshed only by a feed or when the version changes")
   default void rule_4_2_readHeadFollowsEveryAcquireAndCommit() throws Exception {
     Storage own = underTest().openUnwrapped();
-    if (!(own instanceof HeadLookup lookup)) {
-      throw new NotApplicable("HeadLookup is not implemented");
-    }
+    HeadLookup lookup =
+        own.headLookup().orElseThrow(() -> new NotApplicable("HeadLookup is not implemented"));
     Storage storage = underTest().steady(own);
     Storage other = own.capabilities().contains(Capability.SHARED) ? underTest().open() : storage;
     List<Storage> writers = List.of(other, other, storage, other);

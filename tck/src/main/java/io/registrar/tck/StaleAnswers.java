@@ -2,7 +2,6 @@ package io.registrar.tck;
 
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
-import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
@@ -52,9 +51,11 @@ final class StaleAnswers {
     try {
       for (int i = 0; i < READS; i++) {
         RegistryContents.drain(reader.read(timeout)).mustBe(latest, "a read" + lag);
-        if (reader instanceof HeadLookup head) {
+        if (reader.headLookup().isPresent()) {
           Assertions.assertEquals(
-              latest.version(), head.readHead(timeout).version(), "the version of readHead" + lag);
+              latest.version(),
+              reader.headLookup().orElseThrow().readHead(timeout).version(),
+              "the version of readHead" + lag);
         }
       }
     } catch (UnavailableException waitsForTheReplica) {

@@ -1,7 +1,5 @@
 package io.registrar.log.registry;
 
-import io.registrar.internal.ElectionCheck;
-import io.registrar.internal.Succession;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
@@ -14,6 +12,7 @@ import io.registrar.spi.Leadership;
 import io.registrar.spi.MembershipAdmin.MemberReport;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.Succession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Leader election through the log's lease: the coordinator is the elected master. Only one
  * candidate per process campaigns at a time; the others queue.
  */
-final class LogElection implements Election, Succession, ElectionCheck, AutoCloseable {
+final class LogElection implements Election, Succession, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogElection.class);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -104,7 +103,7 @@ final class LogElection implements Election, Succession, ElectionCheck, AutoClos
       hasTurn = awaitTurn(deadline);
       while (hasTurn && !won) {
         requireOpen();
-        requireUsable();
+        failIfReopeningIsDue();
         firstLead.await(() -> closed, deadline);
         awaitOthers(deadline);
         OptionalLong lease = transfer.campaign(log, deadline.leftNanos());
@@ -276,7 +275,7 @@ final class LogElection implements Election, Succession, ElectionCheck, AutoClos
 
   /** A candidate on a failed replica would wait forever; the storage must be reopened. */
   @Override
-  public void requireUsable() throws ClosedException {
+  public void failIfReopeningIsDue() throws ClosedException {
     ReplicaReadiness.requireNotFailed(log, spelling);
   }
 

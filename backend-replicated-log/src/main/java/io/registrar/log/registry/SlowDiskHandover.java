@@ -1,10 +1,10 @@
 package io.registrar.log.registry;
 
-import io.registrar.internal.Succession;
 import io.registrar.internal.ThrottledLog;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.MembershipAdmin.MemberReport;
+import io.registrar.spi.Succession;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Optional;

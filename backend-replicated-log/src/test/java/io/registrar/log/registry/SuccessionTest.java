@@ -3,7 +3,6 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.internal.Succession;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.Bytes;
@@ -12,6 +11,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.MembershipAdmin.State;
+import io.registrar.spi.Succession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
 import java.lang.reflect.Proxy;

@@ -1,6 +1,5 @@
 package io.registrar.cli.inspect;
 
-import io.registrar.RegistrarOptions;
 import io.registrar.RegistryCheck;
 import io.registrar.RegistryHead;
 import io.registrar.cli.CannotRunException;
@@ -55,7 +54,7 @@ public final class VerifyVerb extends InspectVerb {
   @Override
   ExitStatus print(Found found) throws StorageException {
     RegistryHead head = RegistryHead.of(found.snapshot());
-    List<String> findings = RegistryCheck.run(found.snapshot(), RegistrarOptions.BUILT_IN);
+    List<String> findings = RegistryCheck.ofAnyProgram(found.snapshot());
     findings.forEach(finding -> out().println(Cells.printable(finding)));
     out()
         .println(

@@ -54,6 +54,9 @@ public final class InitVerb extends Verb {
     }
     out().printf("This member may now create the log of the registry '%s'.%n", name);
     out().println("Start all masters; the log is created once they have met.");
+    out()
+        .println(
+            "They keep waiting if this member's id is not the lowest, or if it has log_auto_initialize=false.");
     return ExitStatus.OK.status();
   }
 

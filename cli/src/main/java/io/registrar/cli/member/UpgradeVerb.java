@@ -59,7 +59,7 @@ public final class UpgradeVerb extends MasterVerb {
   private void show(JsonNode answer) {
     String level = "the registry is at feature level " + answer.path("level").asInt();
     if (answer.path("finished").asBoolean()) {
-      out().println(level + ", the newest that the leader supports; there is nothing to finish");
+      out().println(level + "; there is nothing to finish");
       return;
     }
     out().println(level + "; the leader supports level " + answer.path("newest").asInt());

@@ -1,6 +1,7 @@
 package io.registrar.shedlock;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -19,13 +20,15 @@ final class LockCountdown {
 
   private static final long REMEMBERED = TimeUnit.MINUTES.toNanos(1);
 
+  final InstantSource wall;
   private final LongSupplier nanoTime;
   private final long origin;
   private final Map<String, Known> byGrant = new HashMap<>();
 
-  private record Known(long end, long lastUsed) {}
+  private record Known(long end, long lastUsed, boolean released) {}
 
-  LockCountdown(LongSupplier nanoTime) {
+  LockCountdown(LongSupplier nanoTime, InstantSource wall) {
+    this.wall = wall;
     this.nanoTime = nanoTime;
     this.origin = nanoTime.getAsLong();
   }
@@ -47,14 +50,31 @@ final class LockCountdown {
   synchronized long endsBy(String grant, long moment) {
     Known known = byGrant.get(grant);
     long end = known == null ? moment : Math.min(moment, known.end());
-    byGrant.put(grant, new Known(end, now()));
+    byGrant.put(grant, new Known(end, now(), isReleased(grant)));
     return end;
   }
 
-  /** For how long the lock must still be held; a grant that is new here counts from now. */
-  long millisLeft(StoredLock lock) {
-    Duration stored = Duration.ofMillis(Math.max(0, lock.millisLeft()));
-    return millisUntil(endsBy(lock.grant(), after(now(), stored)));
+  /** Notes that this process has ended the grant's run, and that its lock rests until then. */
+  synchronized void release(String grant, long moment) {
+    byGrant.put(grant, new Known(endsBy(grant, moment), now(), true));
+  }
+
+  synchronized boolean isReleased(String grant) {
+    Known known = byGrant.get(grant);
+    return known != null && known.released();
+  }
+
+  /**
+   * For how long the lock must still be held. A grant that is new here counts from now, unless its
+   * run is over: the time that has passed since then is known only to the wall clock.
+   */
+  synchronized long millisLeft(StoredLock lock) {
+    Duration left =
+        byGrant.containsKey(lock.grant())
+            ? Duration.ofMillis(lock.millisLeft())
+            : lock.leftAt(wall.instant());
+    return millisUntil(
+        endsBy(lock.grant(), after(now(), left.isNegative() ? Duration.ZERO : left)));
   }
 
   /** Forgets the grants that no record has named for a while before that moment. */

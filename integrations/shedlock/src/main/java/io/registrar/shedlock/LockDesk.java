@@ -4,6 +4,7 @@ import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.RegistryCopy;
 import io.registrar.leader.internal.StarterHooks;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /** Grants, extends and releases locks while this instance leads. Thread-safe. */
 final class LockDesk {
   private static final Logger LOG = LoggerFactory.getLogger(RegistrarLockProvider.class);
-  private static final String SKIPPED = "is not granted, so this run is skipped";
+  private static final String SKIPPED = "is not granted, so this run does not begin";
   private static final String UNEXTENDED = "is not extended, and may run out while this run lasts";
   private static final String UNRELEASED = "is not released, and may stay until lockAtMostFor";
 
@@ -31,41 +32,81 @@ final class LockDesk {
 
   private final LeaderElector elector;
   private final Duration answerWithin;
+  private final boolean neverLeads;
   private final LockCountdown countdown;
   private final LockOperations operations;
   private final AtomicBoolean skippedAsStandby = new AtomicBoolean();
   private final RefusedLocks refused = new RefusedLocks();
   final FirstElection firstElection;
   final RunningLocks runs;
+  final MissedTurns missed;
 
   LockDesk(LeaderElector elector, LockCountdown countdown, Duration answerWithin) {
     this.answerWithin = answerWithin;
     this.elector = elector;
+    this.neverLeads = StarterHooks.of(elector).neverLeads();
     this.countdown = countdown;
     this.operations = new LockOperations(countdown);
     this.firstElection = new FirstElection(elector);
     this.runs = new RunningLocks(elector);
+    this.missed = new MissedTurns(countdown.wall);
   }
 
   Optional<SimpleLock> lock(LockConfiguration wanted) {
-    if (elector instanceof StarterHooks hooks && hooks.neverLeads()) {
-      refused.note(StoredLock.idOf(wanted.getName()));
+    String id = StoredLock.idOf(wanted.getName());
+    Optional<TurnRequest> turn = missed.asking(id);
+    if (neverLeads) {
+      refused.note(id);
       return Optional.empty();
     }
-    if (!firstElection.admits(StoredLock.idOf(wanted.getName()))) {
-      return Optional.empty();
+    Optional<SimpleLock> lock =
+        firstElection.admits(id) ? grant(id, wanted, turn) : Optional.empty();
+    if (turn.isPresent() && lock.isEmpty()) {
+      if (seemsHeld(id)) {
+        missed.foundHeld(id, turn.get());
+      } else {
+        missed.refused(id, turn.get());
+      }
+    } else if (turn.filter(TurnRequest::isLate).isPresent()) {
+      LOG.info("nobody has run '{}' for its turn at {}, so it runs now", id, turn.get().at());
     }
+    return lock;
+  }
+
+  private boolean seemsHeld(String id) {
+    try {
+      return elector
+          .registrar()
+          .map(Registrar::registry)
+          .or(() -> elector.lastCopy().map(RegistryCopy::registry))
+          .flatMap(records -> records.get(StoredLock.TYPE, id))
+          .filter(operations::isHeld)
+          .isPresent();
+    } catch (IllegalArgumentException unreadable) {
+      return true; // the upkeep warns of it
+    }
+  }
+
+  private Optional<SimpleLock> grant(
+      String id, LockConfiguration wanted, Optional<TurnRequest> turn) {
     RunningLocks.Run run = runs.begin().orElse(null);
     if (run == null) {
       if (elector.registrar().isEmpty() && !skippedAsStandby.getAndSet(true)) {
         LOG.info(
             "the lock '{}' is not granted, because only the leader gets locks; further skips are not logged",
-            StoredLock.idOf(wanted.getName()));
+            id);
       }
       return Optional.empty();
     }
-    Held lock = new Held(wanted, run);
-    if (lock.obtain(operations.take(lock.id, lock.grant, lock.latestEnd), SKIPPED)) {
+    Duration lateBy =
+        turn.filter(it -> it.isLate() && it.method().isShared())
+            .map(it -> Duration.between(it.at(), countdown.wall.instant()))
+            .filter(it -> !it.isNegative())
+            .orElse(Duration.ZERO);
+    Held lock = new Held(wanted, run, lateBy);
+    if (lock.obtain(
+        missed.marking(operations.take(id, lock.grant, lock.latestEnd), id, turn), SKIPPED)) {
+      missed.granted(id, lateBy);
       return Optional.of(lock);
     }
     // It may be stored all the same, but no run is under way.
@@ -82,26 +123,28 @@ final class LockDesk {
     private final long latestEnd;
     private final RunningLocks.Run run;
 
-    Held(LockConfiguration wanted, RunningLocks.Run run) {
+    /** A late run's lock rests no longer than the punctual one's would, or it could cost a turn. */
+    Held(LockConfiguration wanted, RunningLocks.Run run, Duration lateBy) {
       super(wanted);
       this.run = run;
       long asked = countdown.now();
       id = StoredLock.idOf(wanted.getName());
-      earliestEnd = LockCountdown.after(asked, wanted.getLockAtLeastFor());
+      earliestEnd = LockCountdown.after(asked, wanted.getLockAtLeastFor().minus(lateBy));
       latestEnd = LockCountdown.after(asked, wanted.getLockAtMostFor());
     }
 
     @Override
     protected void doUnlock() {
       // Noted first, so that if the commit fails, this instance makes up for it when it next leads.
-      countdown.endsBy(grant, earliestEnd);
+      countdown.release(grant, earliestEnd);
+      missed.released(id);
       commit(operations.settle(List.of(id)), UNRELEASED);
       run.end();
     }
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration wanted) {
-      Held next = new Held(wanted, run);
+      Held next = new Held(wanted, run, Duration.ZERO);
       if (next.obtain(operations.extend(id, grant, next.grant, next.latestEnd), UNEXTENDED)) {
         return Optional.of(next);
       }

@@ -3,6 +3,7 @@ package io.registrar.shedlock;
 import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,7 +48,10 @@ final class LockOperations {
         Optional<StoredLock> stored = edit.get(StoredLock.TYPE, id);
         long left = stored.map(countdown::millisLeft).orElse(0L);
         if (left > 0) {
-          edit.put(StoredLock.TYPE, stored.orElseThrow().withLeft(left));
+          StoredLock rest = stored.orElseThrow().withLeft(left);
+          Instant end = countdown.wall.instant().plusMillis(left);
+          edit.put(
+              StoredLock.TYPE, countdown.isReleased(rest.grant()) ? rest.restingUntil(end) : rest);
         } else if (stored.isPresent()) {
           edit.remove(StoredLock.TYPE, id);
         }
@@ -56,7 +60,7 @@ final class LockOperations {
     };
   }
 
-  private boolean isHeld(StoredLock lock) {
+  boolean isHeld(StoredLock lock) {
     return countdown.millisLeft(lock) > 0;
   }
 

@@ -53,6 +53,7 @@ final class LockUpkeep implements Runnable {
       List<String> due = count(registry.get());
       countdown.forgetUnusedAt(began);
       registrar.ifPresent(leading -> settle(leading, due));
+      desk.missed.makeUp(registry.get(), registrar.isPresent());
     }
   }
 
@@ -67,6 +68,9 @@ final class LockUpkeep implements Runnable {
       String id = stored.key().id();
       try {
         StoredLock lock = registry.get(StoredLock.TYPE, id).orElseThrow();
+        if (lock.began() != null) {
+          continue; // a mark
+        }
         long left = countdown.millisLeft(lock);
         if (left == 0 || lock.millisLeft() - left >= worthSaving) {
           due.add(id);

@@ -3,6 +3,7 @@ package io.registrar.shedlock;
 import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderElector;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -20,14 +21,15 @@ import org.slf4j.LoggerFactory;
  * LockingTaskExecutor executor = new DefaultLockingTaskExecutor(new RegistrarLockProvider(elector));
  * }</pre>
  *
- * <p>Locks are records, and hold across a failover. They are timed by monotonic clocks alone, so a
- * wrong time of day neither frees nor prolongs one. Time in which no instance runs does not count,
- * so after a restart a long {@code lockAtLeastFor} can skip the next run, and nothing is logged.
+ * <p>Locks are records, and hold across a failover. While its run lasts, a lock is timed by
+ * monotonic clocks alone, so a wrong time of day neither frees nor prolongs it, and time in which
+ * no instance runs does not count. A process that first sees a lock after its release takes the end
+ * of {@code lockAtLeastFor} from the time of day, as ShedLock's own table does.
  *
  * <p>The monotonic clocks must run at the same rate: one that is fast by a thousandth frees a lock
  * of an hour 3.6 s early. A failover prolongs a lock by the delay of the new leader's copy, plus up
- * to 250 ms. A process that started after the grant counts from the remaining length, which a
- * leader stores at least once a minute.
+ * to 250 ms. A process that started during the run counts from the remaining length, which a leader
+ * stores at least once a minute.
  *
  * <p>A {@code lockAtMostFor} of a few milliseconds is never granted, because its commit takes
  * longer. The id of a lock's record is its name. A name of over 128 characters, with a control
@@ -56,7 +58,7 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider, Auto
    * that ends with the elector. The elector needs no setting for it. Does not block.
    */
   public RegistrarLockProvider(LeaderElector elector) {
-    LockCountdown countdown = new LockCountdown(System::nanoTime);
+    LockCountdown countdown = new LockCountdown(System::nanoTime, InstantSource.system());
     desk = new LockDesk(elector, countdown, LockDesk.ANSWER_WITHIN);
     ScheduledExecutorService upkeep = Daemons.scheduler("registrar-locks");
     upkeep.scheduleWithFixedDelay(

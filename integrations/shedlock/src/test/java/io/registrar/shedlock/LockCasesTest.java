@@ -66,8 +66,8 @@ class LockCasesTest {
 
   /** A method is due each minute, and all instances are down for ten seconds between two runs. */
   @ParameterizedTest
-  @CsvSource({"50, 45, false", "50, 4, false", "5, 45, true", "5, 4, true"})
-  void aRestartCanHoldALockForItsWholeLockAtLeastForAgain(int atLeast, int stop, boolean nextRuns)
+  @CsvSource({"50, 45, true", "50, 4, true", "60, 4, true", "61, 45, false", "61, 4, false"})
+  void aRestartNeitherProlongsNorShortensAReleasedLock(int atLeast, int stop, boolean nextRuns)
       throws Exception {
     pair.pass(3_600_000);
     pair.leader().lock("a", ofMinutes(10), ofSeconds(atLeast)).orElseThrow().unlock();

@@ -3,6 +3,7 @@ package io.registrar.shedlock;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /** Stored bytes, which every later release must read and write alike. Never change them. */
@@ -15,6 +16,24 @@ class LockFormatTest {
     assertThat(StoredLock.TYPE.kind()).isEqualTo("registrar-lock");
     assertThat(new String(StoredLock.TYPE.codec().encode(LOCK, null), UTF_8)).isEqualTo(JSON);
     assertThat(StoredLock.TYPE.codec().decode(JSON.getBytes(UTF_8))).isEqualTo(LOCK);
+  }
+
+  @Test
+  void aRestCountsOnlyForTheGrantThatItNames() {
+    String resting =
+        JSON.replace("}", ",\"rest\":{\"grant\":\"g\",\"until\":\"1970-01-01T00:00:01Z\"}}");
+    StoredLock lock = LOCK.restingUntil(Instant.ofEpochSecond(1));
+    assertThat(StoredLock.TYPE.codec().encode(lock, null)).asString(UTF_8).isEqualTo(resting);
+    assertThat(lock.leftAt(Instant.ofEpochMilli(700))).hasMillis(300);
+    assertThat(lock.leftAt(Instant.MIN)).hasMillis(900);
+
+    String grantedAgainByAnOldRelease = resting.replaceFirst("\"g\"", "\"next\"");
+    assertThat(
+            StoredLock.TYPE
+                .codec()
+                .decode(grantedAgainByAnOldRelease.getBytes(UTF_8))
+                .leftAt(Instant.MAX))
+        .hasMillis(900);
   }
 
   /** Two releases that gave a name different ids would both grant its lock. */

@@ -47,12 +47,17 @@ final class LockInstance implements AutoCloseable {
         LeaderElector.on("memory", work, () -> withFates(memory.open()))
             .options(it -> it.clock(wall))
             .start();
-    countdown = new LockCountdown(() -> origin + millis.get() * 1_000_000);
+    countdown = new LockCountdown(() -> origin + millis.get() * 1_000_000, this::timeOfDay);
     desk = new LockDesk(elector, countdown, PATIENCE);
   }
 
   Optional<SimpleLock> lock(String name, Duration atMost, Duration atLeast) {
     return desk.lock(new LockConfiguration(wall.instant(), name, atMost, atLeast));
+  }
+
+  /** It runs with the test's time, and {@link #wall} adds its steps. */
+  Instant timeOfDay() {
+    return wall.instant().plusMillis(millis.get());
   }
 
   boolean leads() {

@@ -18,6 +18,7 @@ import io.registrar.spi.Floor;
 import io.registrar.watch.Watch;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -211,7 +212,9 @@ class LockLifeCycleTest {
     LeaderElector elector = start(memory);
     var goOn = new CompletableFuture<Boolean>();
     elector.awaitLead(PATIENCE).apply(edit -> goOn.join());
-    var desk = new LockDesk(elector, new LockCountdown(System::nanoTime), ofMillis(100));
+    var desk =
+        new LockDesk(
+            elector, new LockCountdown(System::nanoTime, InstantSource.system()), ofMillis(100));
     try {
       assertThat(desk.lock(named("a", ofDays(1), ZERO))).isEmpty();
     } finally {

@@ -68,6 +68,15 @@ final class LockPair implements AutoCloseable {
     fill();
   }
 
+  /** The standby takes over before the leader's new process starts. */
+  void replaceLeader() {
+    LockInstance old = leader();
+    old.close();
+    instances.remove(old);
+    leader();
+    fill();
+  }
+
   private void fill() {
     while (instances.size() < 2) {
       Path own = work.resolve("instance-" + started++);

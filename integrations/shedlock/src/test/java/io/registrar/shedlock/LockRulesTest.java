@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.junit.ThisRun;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>Only the leader grants, and never on an unknown outcome.
  *   <li>Never early: nobody gets a lock before its {@code lockAtMostFor} has passed or, once its
  *       holder has released it, its {@code lockAtLeastFor}. Earlier holders change nothing of that.
+ *       A wrong wall clock can end only the latter.
  *   <li>Never late: the instance that granted it grants it again from that very moment, and any
  *       other once the stored length has passed since it saw the record.
  *   <li>A lock is extended exactly if it has not run out and its instance leads.
@@ -33,7 +35,7 @@ class LockRulesTest {
   @Test
   void aLockLastsToItsLastNanosecond() {
     var nanos = new AtomicLong();
-    var countdown = new LockCountdown(nanos::get);
+    var countdown = new LockCountdown(nanos::get, InstantSource.system());
     var lock = new StoredLock("a", "grant", 1);
     assertThat(countdown.millisLeft(lock)).isOne();
     nanos.set(999_999);

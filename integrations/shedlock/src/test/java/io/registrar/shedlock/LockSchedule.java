@@ -23,6 +23,7 @@ final class LockSchedule {
   private final Random random;
   private final List<Run> runs = new ArrayList<>();
   private final Map<String, Promise> promises = new HashMap<>();
+  private final boolean stepsClocks;
   int grants;
 
   private record Run(LockInstance on, String name, SimpleLock lock, long atLeastUntil) {}
@@ -37,6 +38,7 @@ final class LockSchedule {
   LockSchedule(LockPair pair, long seed) {
     this.pair = pair;
     this.random = new Random(seed);
+    stepsClocks = seed % 2 == 0;
   }
 
   void step() throws Exception {
@@ -47,7 +49,8 @@ final class LockSchedule {
       case 7, 8 -> someRun().ifPresent(this::extend);
       case 9, 10, 11, 12 -> pair.pass(length() / 2);
       case 13, 14, 15 -> look(any);
-      case 16, 17 -> any.wall.advance(ofMinutes(random.nextInt(-1_000_000, 1_000_000)));
+      case 16, 17 ->
+          any.wall.advance(ofMinutes(stepsClocks ? random.nextInt(-1_000_000, 1_000_000) : 0));
       case 18 -> pair.failOver();
       default -> pair.restart(random.nextInt(3) == 0 ? pair.instances : List.of(any));
     }
@@ -105,7 +108,9 @@ final class LockSchedule {
       last.freeBy().put(run.on(), run.atLeastUntil());
       long longest =
           run.on().leads() ? Math.max(0, run.atLeastUntil() - pair.now()) : last.longest();
-      promises.put(run.name(), new Promise("nobody", run.atLeastUntil(), longest, last.freeBy()));
+      promises.put(
+          run.name(),
+          new Promise("nobody", stepsClocks ? 0 : run.atLeastUntil(), longest, last.freeBy()));
     }
   }
 

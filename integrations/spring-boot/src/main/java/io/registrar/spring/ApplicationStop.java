@@ -52,8 +52,8 @@ final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, 
       ApplicationContext context, LeaderElector elector, Runnable awaitRuns) {
     awaitRuns.run();
     var gate = context.getBeanProvider(WriteGate.class); // only with forwarding
-    if (gate.getIfAvailable() != null && elector instanceof StarterHooks staged) {
-      staged.markEnding();
+    if (gate.getIfAvailable() != null) {
+      StarterHooks.of(elector).markEnding();
     }
     var closing = context.getBeanProvider(ClosingListener.class);
     closing.ifAvailable(ClosingListener::deferInterrupt);
@@ -68,7 +68,7 @@ final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, 
   }
 
   private static boolean isCalledByListener(LeaderElector elector) {
-    return elector instanceof StarterHooks hooks && hooks.isCalledByListener();
+    return StarterHooks.of(elector).isCalledByListener();
   }
 
   private static CompletableFuture<Void> onOwnThread(Runnable steps) {

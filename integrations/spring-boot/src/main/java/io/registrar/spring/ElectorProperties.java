@@ -2,11 +2,14 @@ package io.registrar.spring;
 
 import io.registrar.AuditLimits;
 import io.registrar.RegistrarOptions;
+import io.registrar.Witness;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.RegistryName;
 import io.registrar.spring.internal.OwnApplication;
 import io.registrar.spring.internal.RegistrarProperties;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,10 +31,12 @@ final class ElectorProperties {
     BareDurations.check(context.getEnvironment());
     ElectorBuilder builder =
         onStorage(given, context)
-            .name(given.name())
             .hostname(given.hostname())
             .version(given.version())
             .options(options -> adjust(options, given));
+    if (OwnApplication.namesItsRegistry(context.getEnvironment())) {
+      builder.name(given.name());
+    }
     OwnApplication.of(given, context.getEnvironment()).tell(builder);
     set("copy-age", given.copyAge(), builder::copyAge);
     set("patience", given.patience(), builder::patience);
@@ -50,6 +55,7 @@ final class ElectorProperties {
     Assert.hasText(storage, "set registrar.storage, such as to replicated_log or jdbc");
     Path work = workDirectory(given.workDir());
     if (storage.equals("in_memory")) { // no options, so that a test need override only the storage
+      requireNoStoredRegistry(given, work);
       return LeaderElector.on(storage, work, Map.of());
     }
     Assert.hasText(given.workDir(), "set registrar.work-dir to this instance's own directory");
@@ -58,6 +64,20 @@ final class ElectorProperties {
       return SqlStorage.elector(given, context);
     }
     return LeaderElector.on(storage, work, given.options()).spelling(PropertySpelling.STORAGE);
+  }
+
+  /** After a lost profile, the service would seem to work, with none of its records. */
+  private static void requireNoStoredRegistry(RegistrarProperties given, Path work) {
+    if (!given.workDir().isEmpty() && !RegistrarProperties.isTest()) {
+      Path witness = Witness.in(work, given.storage(), new RegistryName(given.name())).file();
+      Assert.state(
+          !Files.exists(witness),
+          () ->
+              "registrar.storage=in_memory keeps nothing, but "
+                  + witness
+                  + " shows that this work directory belongs to a stored registry; check the active"
+                  + " profiles, or leave out registrar.work-dir");
+    }
   }
 
   /** Java's own message names neither the property nor the locale. */

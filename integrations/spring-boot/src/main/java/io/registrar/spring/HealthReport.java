@@ -12,7 +12,7 @@ record HealthReport(String status, Map<String, Object> details) {
   static HealthReport of(LeaderElector elector, ForwardingState forwarding) {
     LeaderHealth now = elector.health();
     Map<String, Object> details = new LinkedHashMap<>(Map.of("state", now.state()));
-    if (elector instanceof StarterHooks hooks && hooks.neverLeads()) {
+    if (StarterHooks.of(elector).neverLeads()) {
       details.put("neverLeads", true);
     }
     forwarding.surprise().ifPresent(text -> details.put("forwarding", text));

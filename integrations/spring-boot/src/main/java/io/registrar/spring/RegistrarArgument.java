@@ -18,7 +18,7 @@ record RegistrarArgument(ObjectProvider<LeaderElector> elector)
     implements HandlerMethodArgumentResolver, WebMvcConfigurer {
   @Override
   public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
-    resolvers.add(this);
+    resolvers.add(0, this); // before that of Spring Data, which claims every interface
   }
 
   @Override

@@ -7,7 +7,9 @@ import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.LeaderListener;
 import io.registrar.leader.internal.ListenerList;
+import io.registrar.leader.internal.StarterHooks;
 import io.registrar.micrometer.RegistrarMeters;
+import io.registrar.record.Migration;
 import io.registrar.record.RecordType;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spring.internal.RegistrarProperties;
@@ -16,6 +18,7 @@ import io.registrar.spring.internal.forward.ForwardingBeans;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -58,10 +61,15 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
   LeaderElector leaderElector(
       RegistrarProperties given,
       List<RecordType<?>> types,
+      List<Migration> migrations,
       ObjectProvider<Consumer<ElectorBuilder>> adjustments) {
     ElectorBuilder builder =
         ElectorProperties.builder(given, context)
             .types(types.toArray(RecordType<?>[]::new))
+            .migrations(
+                migrations.stream()
+                    .sorted(Comparator.comparingInt(Migration::number))
+                    .toArray(Migration[]::new))
             .address(address)
             .listener(new ListenerList(() -> listeners));
     if (given.version().isEmpty()) { // Boot takes this one from the jar's manifest
@@ -87,9 +95,10 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
   public void start() {
     Assert.state(!address.isDone(), "an elector cannot start again; create a new context");
     LeaderElector elector = elector();
+    StarterHooks hooks = StarterHooks.of(elector);
     RegistrarProperties given = context.getBean(RegistrarProperties.class);
     listeners = context.getBeanProvider(LeaderListener.class).orderedStream().toList();
-    ScopedListeners.warnOf(listeners);
+    ScopedListeners.refuseAmong(listeners);
     try {
       if (!given.admin().isEmpty()) {
         AdminOpening.open(elector, given.admin(), context);
@@ -99,6 +108,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException("check registrar.admin and registrar.address: " + e, e);
     }
+    hooks.requireOwnRegistry();
     WebAddress.warnOfOwnName(context.getEnvironment());
     ForwardingState.of(context).log(address.join());
     if (given.storage().equals("in_memory")) { // so that a test can begin at once

@@ -4,13 +4,16 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.shedlock.RegistrarLockProvider;
 import java.util.Collection;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Role;
 
 /** Gives ShedLock its locks if the application has added {@code registrar-shedlock}. */
 @AutoConfiguration(after = RegistrarAutoConfiguration.class)
@@ -26,6 +29,13 @@ final class ShedLockAutoConfiguration {
   @ConditionalOnMissingBean(LockProvider.class)
   RegistrarLockProvider registrarLockProvider(LeaderElector elector) {
     return new RegistrarLockProvider(elector);
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  @ConditionalOnBean(type = "net.javacrumbs.shedlock.spring.aop.MethodProxyScheduledLockAdvisor")
+  static LockedSchedules registrarLockedSchedules() {
+    return new LockedSchedules();
   }
 
   @Bean

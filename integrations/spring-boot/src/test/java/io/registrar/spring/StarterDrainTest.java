@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.memory.SharedMemory;
@@ -59,7 +59,7 @@ class StarterDrainTest {
             });
     try {
       await().pollInterval(Duration.ofMillis(1)).atMost(LONG).until(busy::isClosed);
-      assertThat(TopPackage.access().behind(term).isEnding()).isTrue();
+      assertThat(LeadingRegistrar.of(term).isEnding()).isTrue();
       assertThat(stopped).failsWithin(Duration.ofMillis(150));
       assertThat(elector.registrar()).containsSame(term);
     } finally {

@@ -12,6 +12,7 @@ import io.registrar.AuditLimits;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.flag.ElectorOptions;
 import io.registrar.spi.RecordKey;
 import io.registrar.spring.internal.RegistrarProperties;
 import io.registrar.spring.internal.WebAddress;
@@ -22,10 +23,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -69,6 +72,26 @@ class StarterPropertiesTest {
     runner
         .withPropertyValues(("registrar." + properties.replace(" ", " registrar.")).split(" "))
         .run(context -> assertThat(context).getFailure().hasStackTraceContaining(message));
+  }
+
+  static Stream<String> optionsOfTheElector() {
+    return ElectorOptions.ALL.stream().map(option -> option.name().replace('_', '-'));
+  }
+
+  @ParameterizedTest
+  @MethodSource("optionsOfTheElector")
+  void eachOptionOfTheElectorIsReadUnderItsName(String name) {
+    runner
+        .withPropertyValues(
+            "registrar.storage=leveldb",
+            "registrar.work-dir=target/unused",
+            "registrar.options." + name + "=?")
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasMessageContaining(
+                        PropertySpelling.STORAGE.of(name.replace('-', '_')) + ": "));
   }
 
   @ParameterizedTest

@@ -3,22 +3,15 @@ package io.registrar.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.registrar.Registrar;
-import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderListener;
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -35,9 +28,6 @@ class StarterScopedListenersTest {
       new ApplicationContextRunner()
           .withConfiguration(AutoConfigurations.of(RegistrarAutoConfiguration.class))
           .withPropertyValues("registrar.storage=in_memory");
-
-  private final Logger logger = (Logger) LoggerFactory.getLogger(ScopedListeners.class);
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
   static class Idle implements LeaderListener {
     @Override
@@ -107,34 +97,22 @@ class StarterScopedListenersTest {
     }
   }
 
-  @BeforeEach
-  void listen() {
-    log.start();
-    logger.addAppender(log);
-  }
-
-  @AfterEach
-  void stopListening() {
-    logger.detachAppender(log);
-  }
-
   @ParameterizedTest
   @ValueSource(classes = {OnAClass.class, OnAMethod.class, ByInterface.class})
-  void aListenerWithAScopedProxyIsNamedOnceAndTheApplicationStarts(Class<?> beans) {
+  void aListenerWithAScopedProxyIsRefusedByName(Class<?> beans) {
     application
         .withUserConfiguration(beans)
-        .run(context -> assertThat(context.getBean(LeaderElector.class).registrar()).isPresent());
-    assertThat(log.list)
-        .singleElement()
-        .asString()
-        .contains("WARN", "bean 'work' has a scoped proxy", "Remove the scope");
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasStackTraceContaining("bean 'work' has a scoped proxy"));
   }
 
   @Test
-  void otherListenersGetNoWarningAndCanCallAScopedBean() {
+  void otherListenersStartAndCanCallAScopedBean() {
     application
         .withUserConfiguration(Harmless.class)
         .run(context -> await().until(() -> context.getBean(Harmless.class).heard.size() > 1));
-    assertThat(log.list).isEmpty();
   }
 }

@@ -46,7 +46,7 @@ public enum CallSite {
    * If it blocks for 5 s or throws, the master warns and goes on without the answer. An {@link
    * UnsupportedOperationException} only means that the storage lacks the method.
    */
-  DIAGNOSIS("the storage's deletedFile or whyLost"),
+  DIAGNOSIS("the storage's deletedFile, whyUnwritable or whyLost"),
   /**
    * A takeover that waits for it is given up after the store timeout plus 5 s. A standby that
    * cannot write its witness is out of order.

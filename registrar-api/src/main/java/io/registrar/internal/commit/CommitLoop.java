@@ -1,7 +1,6 @@
 package io.registrar.internal.commit;
 
 import io.registrar.RegistrarOptions;
-import io.registrar.Termination;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.calls.CallSite;
@@ -45,9 +44,6 @@ final class CommitLoop implements Runnable {
    */
   private volatile @Nullable ForeignCall givenUp;
 
-  /** Null unless that call was the embedder's. It is set before the registrar ends. */
-  private volatile @Nullable LimitOverrun overrun;
-
   CommitLoop(
       Committer committer,
       WatchedSession session,
@@ -89,7 +85,7 @@ final class CommitLoop implements Runnable {
 
   /**
    * Performs an operation on the calling thread: its future is complete on return, or will be soon
-   * if the commit terminates the registrar, or is {@linkplain #mayLoseItsCarrier left to the
+   * if the commit terminates the registrar, or is {@linkplain #isOnVirtualThread left to the
    * writer}. Blocks for the storage call.
    *
    * @return false, with nothing done, if other submissions are pending, if an interrupt of the
@@ -107,7 +103,7 @@ final class CommitLoop implements Runnable {
     try {
       if (isStopped() || !pending.isEmpty() || committer.hasDecided()) {
         return false;
-      } else if (!mayLoseItsCarrier()) {
+      } else if (!isOnVirtualThread()) {
         committer.roundFor(operation, clock);
       } else if (pending.queue().summonWriter()) { // which then waits for the lock
         committer.decideFor(operation, clock);
@@ -126,12 +122,11 @@ final class CommitLoop implements Runnable {
   }
 
   /**
-   * Up to Java 23, callers that wait for this commit inside monitors of their own can keep every
-   * carrier. A virtual thread that had waited for the storage could then not finish the commit.
+   * A virtual thread that committed would never yield its carrier, and in a loop starve all others.
+   * Up to Java 23 it could also lose its carrier to callers that wait inside their own monitors.
    */
-  private static boolean mayLoseItsCarrier() {
-    return Runtime.version().feature() < 24
-        && Thread.currentThread().getClass().getName().equals("java.lang.VirtualThread");
+  private static boolean isOnVirtualThread() {
+    return Thread.currentThread().getClass().getName().equals("java.lang.VirtualThread");
   }
 
   /** Runs on the timer, so that callers do not wait for ever for a writer that is stuck. */
@@ -149,10 +144,6 @@ final class CommitLoop implements Runnable {
         replacement.run();
       }
     }
-  }
-
-  Optional<LimitOverrun> overrun() {
-    return Optional.ofNullable(overrun);
   }
 
   /** Once the registrar has ended, waits for whichever thread closes the session. */
@@ -204,7 +195,7 @@ final class CommitLoop implements Runnable {
         return;
       }
       if (thrown == null) {
-        committer.end(SessionFailure.CLOSED);
+        committer.end(RegistrarEnd.CLOSED);
       } else {
         committer.endAfter(thrown);
       }
@@ -223,13 +214,10 @@ final class CommitLoop implements Runnable {
     if (stuck.place() == CallSite.STORAGE) {
       SessionFailure failure = session.overdue();
       committer.endOverdue(failure);
-      LOG.error("{}; the registrar is terminating", failure.termination().explanation());
+      LOG.error("{}; the registrar is terminating", failure.end().termination().explanation());
       return;
     }
-    // A full heap repeats this method, and the registrar may have ended with the first cause.
-    LimitOverrun cause = overrun().orElseGet(() -> new LimitOverrun(limit.orElseThrow()));
-    overrun = cause;
-    Termination why = cause.termination;
+    RegistrarEnd why = RegistrarEnd.atLimit(limit.orElseThrow());
     try {
       committer.endStuck(why);
     } catch (Throwable e) { // the commit in flight may throw here, as on the writer thread
@@ -237,6 +225,6 @@ final class CommitLoop implements Runnable {
       LOG.error("unexpected error as the registrar terminated", e);
     }
     session.closeInBackground();
-    LOG.error("{}; the registrar is terminating", why.explanation());
+    LOG.error("{}; the registrar is terminating", why.termination().explanation());
   }
 }

@@ -14,6 +14,7 @@ import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
 import io.registrar.watch.internal.LatestRegistry;
 import io.registrar.watch.internal.Lineage;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
@@ -35,7 +36,7 @@ public final class RegistrarStatus {
   final WitnessUpdater witness;
   private final LatestRegistry electorsCopy;
   private volatile Registry registry;
-  private volatile @Nullable Termination termination;
+  private volatile @Nullable RegistrarEnd end;
   private boolean endWatched; // confined to the timer
 
   RegistrarStatus(Registry recovered, WitnessUpdater witness, RegistrarSetup setup) {
@@ -55,7 +56,13 @@ public final class RegistrarStatus {
 
   /** Null while submissions are accepted. */
   public @Nullable Termination termination() {
-    return termination;
+    RegistrarEnd now = end;
+    return now == null ? null : now.termination();
+  }
+
+  /** Only once the registrar has terminated. */
+  public RegistrarEnd end() {
+    return Objects.requireNonNull(end);
   }
 
   /** A new state is durable. */
@@ -73,8 +80,8 @@ public final class RegistrarStatus {
   }
 
   /** The writer is terminating; further submissions must be rejected. */
-  void ending(Termination why) {
-    termination = why;
+  void ending(RegistrarEnd why) {
+    end = why;
   }
 
   /** All submissions are answered, and no more calls are made on the session. Idempotent. */
@@ -96,7 +103,7 @@ public final class RegistrarStatus {
 
   /** Runs on the timer. The end is queued behind the callbacks, which may take long. */
   void watchEnd() {
-    Termination why = termination;
+    Termination why = termination();
     if (why != null && ended.getCount() == 0 && !endDelivered.isDone() && !endWatched) {
       Daemons.start("registrar-end", OutOfMemory.retrying(() -> deliverEndIfBlocked(why)));
       endWatched = true;

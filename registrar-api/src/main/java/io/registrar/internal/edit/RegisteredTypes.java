@@ -1,10 +1,12 @@
 package io.registrar.internal.edit;
 
+import io.registrar.record.MesosKinds;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,9 +15,32 @@ import java.util.Map;
  */
 public final class RegisteredTypes {
   private final Map<String, RecordType<?>> byKind = new HashMap<>();
+  private final List<RecordType<?>> replaced;
+
+  /** Becomes the refusal of the operation that meets it. */
+  public static final class ReplacedTypeException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    ReplacedTypeException(RecordType<?> type) {
+      super(
+          "this needs the built-in type of the kind '"
+              + type
+              + "', which the program has replaced with its own");
+    }
+  }
 
   public RegisteredTypes(Collection<? extends RecordType<?>> types) {
     types.forEach(type -> byKind.put(type.kind(), type));
+    replaced = MesosKinds.replacedBy(types);
+  }
+
+  /**
+   * @throws ReplacedTypeException if this built-in type would misread its kind's records
+   */
+  public void requireNotReplaced(RecordType<?> type) {
+    if (replaced.contains(type)) {
+      throw new ReplacedTypeException(type);
+    }
   }
 
   /**

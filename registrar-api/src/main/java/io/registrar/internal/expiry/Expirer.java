@@ -173,6 +173,17 @@ public final class Expirer {
     }
   }
 
+  /** Runs a round now, and waits for it no longer than this. The round goes on regardless. */
+  public void awaitOneRound(Duration most) {
+    try {
+      CompletableFuture.runAsync(this::round, thread)
+          .completeOnTimeout(null, most.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    } catch (CompletionException | RejectedExecutionException e) {
+      LOG.debug("the early round has failed; the regular ones follow", e);
+    }
+  }
+
   private void roundsUntilQuiet() {
     long before = -1;
     for (int i = 0; i < MOST_ROUNDS_AT_ONCE && removedRecords != before; i++) {

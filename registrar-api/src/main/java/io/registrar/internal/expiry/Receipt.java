@@ -2,6 +2,7 @@ package io.registrar.internal.expiry;
 
 import io.registrar.record.RecordType;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Proves that a request has taken effect. A stored format: never rename a component.
@@ -11,8 +12,16 @@ import java.time.Instant;
  * @param result the result of the operation, as JSON
  * @param keptSeconds the retention of this receipt. It is stored here so that no tool or other
  *     version of the program removes the receipt early
+ * @param resultClass the name of the result's class; null if the result has no fields, and in
+ *     receipts of 1.10.0 and before
  */
-public record Receipt(String id, String fingerprint, String result, Instant at, long keptSeconds) {
+public record Receipt(
+    String id,
+    String fingerprint,
+    String result,
+    Instant at,
+    long keptSeconds,
+    @Nullable String resultClass) {
   /** A compile-time constant, so that using the kind does not load the codec of {@link #TYPE}. */
   public static final String KIND = "registrar-receipt";
 

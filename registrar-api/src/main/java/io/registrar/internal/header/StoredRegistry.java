@@ -17,8 +17,8 @@ public final class StoredRegistry {
 
   /** Reads no record, if the storage can avoid that. */
   public static HeadLookup.Head head(Storage storage, Duration timeout) throws StorageException {
-    if (storage instanceof HeadLookup lookup) {
-      return lookup.readHead(timeout);
+    if (storage.headLookup().isPresent()) {
+      return storage.headLookup().orElseThrow().readHead(timeout);
     }
     try (Snapshot snapshot = storage.read(timeout)) {
       return head(snapshot);

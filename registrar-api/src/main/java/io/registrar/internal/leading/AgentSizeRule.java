@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A new description of an agent leaves room for what later decisions add. */
-record AgentSizeRule(Limits limits) implements SizeRule {
+record AgentSizeRule(Limits limits, boolean agentsAreBuiltIn) implements SizeRule {
   // What a decision adds to an agent's record, and to its commit: audit entries and removals.
   private static final int ROOM_IN_VALUE = 256;
   private static final int ROOM_IN_BATCH = 64 * 1024;
@@ -18,7 +18,7 @@ record AgentSizeRule(Limits limits) implements SizeRule {
   public Optional<String> objection(RecordKey key, int size, Records before, Records after) {
     long most =
         Math.min(limits.maxValueBytes() - ROOM_IN_VALUE, limits.maxBatchBytes() - ROOM_IN_BATCH);
-    if (size <= most || !key.kind().equals(Agent.TYPE.kind())) {
+    if (size <= most || !agentsAreBuiltIn || !key.kind().equals(Agent.TYPE.kind())) {
       return Optional.empty();
     }
     Function<Records, ?> info = in -> in.get(Agent.TYPE, key.id()).map(Agent::info);

@@ -24,9 +24,8 @@ final class ExpiryRules {
   }
 
   private static <V> Optional<ExpiryRule<V>> ruleOf(RecordType<V> type) {
-    TopPackage top = TopPackage.access();
     Optional<Function<V, DraftOperation<?>>> operation =
-        type.operationOnExpiry().map(given -> value -> top.onDraft(given.apply(value)));
+        type.operationOnExpiry().map(given -> value -> DraftOperation.of(given.apply(value)));
     return type.expiry()
         .map(it -> new ExpiryRule<>(type, it.stamp(), any -> it.retention(), operation));
   }

@@ -1,8 +1,10 @@
 package io.registrar.internal.leading;
 
 import io.registrar.Ages;
+import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
+import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
 import io.registrar.Termination;
@@ -14,11 +16,16 @@ import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.Overdue;
 import io.registrar.internal.outcome.WaitPolicy;
 import io.registrar.internal.recovery.FormatUpgrader;
+import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Recovered;
+import io.registrar.internal.recovery.Recovery;
 import io.registrar.internal.recovery.RegistrarSetup;
+import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
+import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.watch.Watch;
 import io.registrar.watch.internal.Receiver;
@@ -30,8 +37,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
-/** What stands behind a {@code Registrar}, whose methods document these. Thread-safe. */
-public final class LeadingRegistrar {
+/** The real {@link Registrar}. Thread-safe. */
+public final class LeadingRegistrar implements Registrar {
   public final CommitPath commits;
   private final ContextLoader embedders = ContextLoader.current();
   private final RegistrarSetup setup;
@@ -40,10 +47,7 @@ public final class LeadingRegistrar {
   private final TermExpiry expiry;
   private final WaitPolicy waiting;
 
-  /**
-   * @param clockTrusted whether the options' clock alone decides expiry
-   */
-  public LeadingRegistrar(
+  private LeadingRegistrar(
       Recovered recovered, Storage storage, RegistrarSetup setup, boolean clockTrusted) {
     this.setup = setup;
     this.storage = storage;
@@ -53,11 +57,40 @@ public final class LeadingRegistrar {
     waiting = commits.status.waiting;
   }
 
-  public <R> CompletableFuture<Outcome<R>> apply(DraftOperation<R> operation, Principal principal) {
-    return commits.submit(expiry.ofCaller(operation), principal);
+  /** No lease expires in the result before {@link #handedOut}. */
+  public static LeadingRegistrar takeOver(Storage storage, RegistrarSetup setup, KnownRecords known)
+      throws UnfitRegistryException {
+    boolean trusted = setup.options().isClockTrusted();
+    return Recovery.run(
+        storage,
+        setup,
+        known,
+        trusted,
+        led -> new LeadingRegistrar(led, storage, setup, trusted),
+        LeadingRegistrar::close);
   }
 
-  public <R> Outcome<R> applyAndWait(DraftOperation<R> operation, Principal principal)
+  /**
+   * For a part to which an embedder hands a registrar.
+   *
+   * @throws IllegalArgumentException if it is a fake or a wrapper
+   */
+  public static LeadingRegistrar of(Registrar registrar) {
+    if (registrar instanceof LeadingRegistrar real) {
+      return real;
+    }
+    throw new IllegalArgumentException(
+        "this needs the registrar that an elector or Registrar.recover has given, and not a "
+            + registrar.getClass().getName());
+  }
+
+  @Override
+  public <R> CompletableFuture<Outcome<R>> apply(Operation<R> operation, Principal principal) {
+    return commits.submit(expiry.ofCaller(DraftOperation.ofThisThread(operation)), principal);
+  }
+
+  @Override
+  public <R> Outcome<R> applyAndWait(Operation<R> operation, Principal principal)
       throws RegistrarException, InterruptedException {
     if (Thread.currentThread().isInterrupted()) {
       throw new InterruptedException("interrupted before the operation was submitted");
@@ -65,7 +98,9 @@ public final class LeadingRegistrar {
     waiting.requirePossible();
     CompletableFuture<Outcome<R>> outcome;
     try (var loader = embedders.enter()) { // as on the writer thread
-      outcome = commits.commitOrSubmit(expiry.ofCaller(operation), principal);
+      outcome =
+          commits.commitOrSubmit(
+              expiry.ofCaller(DraftOperation.ofThisThread(operation)), principal);
     }
     return await(outcome);
   }
@@ -104,10 +139,12 @@ public final class LeadingRegistrar {
     }
   }
 
+  @Override
   public Registry registry() {
     return commits.status.registry();
   }
 
+  @Override
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
     try (var loader = embedders.orCallers().enter()) {
       return WatchLoop.start(
@@ -118,6 +155,36 @@ public final class LeadingRegistrar {
           Receiver.of(listener),
           setup.calls());
     }
+  }
+
+  @Override
+  public Snapshot snapshot() {
+    return commits.snapshot();
+  }
+
+  @Override
+  public MasterInfo master() {
+    return options().master();
+  }
+
+  @Override
+  public void confirmLeadership(Duration timeout) throws RegistrarException, InterruptedException {
+    commits.confirmLeadership(timeout);
+  }
+
+  @Override
+  public CompletableFuture<Termination> terminated() {
+    return commits.terminated();
+  }
+
+  @Override
+  public boolean hasTerminated() {
+    return commits.hasTerminated();
+  }
+
+  @Override
+  public int queued() {
+    return commits.queued();
   }
 
   public ForeignCalls calls() {
@@ -148,20 +215,26 @@ public final class LeadingRegistrar {
     return setup.options();
   }
 
+  @Override
   public Ages ages() {
     return expiry.clock.ages();
   }
 
+  @Override
   public UpgradeStatus upgradeStatus() {
     return new UpgradeStatus(
-        commits.level(), setup.newestLevel(), storage.olderMembers(), formats.waitsFor());
+        commits.level(),
+        Math.max(commits.level(), setup.newestLevel()),
+        storage.olderMembers(),
+        formats.waitsFor());
   }
 
+  @Override
   public Outcome<UpgradeStatus> finishUpgrade(Principal principal, Duration timeout)
       throws RegistrarException, InterruptedException {
-    Outcome<Integer> raised =
-        applyAndWait(
-            edit -> formats.raiseLevel(edit, commits.level(), setup.newestLevel()), principal);
+    DraftOperation<Integer> raise =
+        edit -> formats.raiseLevel(edit, commits.level(), setup.newestLevel());
+    Outcome<Integer> raised = applyAndWait(raise, principal);
     if (raised instanceof Outcome.Refused<Integer> refused) {
       return new Outcome.Refused<>(refused.cause(), refused.reason());
     }
@@ -171,6 +244,7 @@ public final class LeadingRegistrar {
         : new Outcome.Unchanged<>(upgradeStatus(), registry().version());
   }
 
+  @Override
   public void close() {
     close(() -> {});
   }

@@ -17,6 +17,8 @@ import io.registrar.internal.time.StampLags;
 import io.registrar.internal.time.TermClock;
 import io.registrar.internal.time.TimeLedger;
 import io.registrar.internal.time.TwoClocks;
+import io.registrar.record.Agent;
+import io.registrar.record.MesosKinds;
 import io.registrar.record.Records;
 import io.registrar.spi.Storage;
 import java.time.Duration;
@@ -49,7 +51,9 @@ final class TermExpiry implements Expirer.Writer {
                 TimeLedger.termOf(recovered.header().history().newest(), records),
                 ExpiryRules.kindsOf(rules));
     stalls = new Stalls(setup.types(), clock, System::nanoTime, this::heldUpMillis);
-    var sizes = new AgentSizeRule(storage.limits());
+    var sizes =
+        new AgentSizeRule(
+            storage.limits(), !MesosKinds.replacedBy(setup.types()).contains(Agent.TYPE));
     commits = new CommitPath(recovered, storage, setup, clock.ages(), sizes, stalls);
     CompletableFuture<?> endDelivered = commits.status.endDelivered;
     endDelivered.thenRun(calls().watcher.every(CallWatcher.PERIOD, this::onTimer));
@@ -58,6 +62,9 @@ final class TermExpiry implements Expirer.Writer {
     if (clock.ages() instanceof TwoClocks clocks) {
       end().thenRun(ClockReader.start(storage, setup.options().storeTimeout(), clocks)::end);
       endDelivered.thenRun(calls().watcher.every(Duration.ofSeconds(1), clocks::saveLags));
+    }
+    if (clock instanceof MeasuringClock measuring && measuring.countsDowntime()) {
+      expirer.awaitOneRound(Duration.ofSeconds(2)); // or the first request finds what has run out
     }
   }
 

@@ -74,6 +74,9 @@ public sealed interface StandingEvent {
   /** A file was deleted, or another directory is at a path. */
   record FilesChanged(Trouble trouble) implements StandingEvent {}
 
+  /** Another application has led the registry last. */
+  record OtherApplication(String why) implements StandingEvent {}
+
   /** One of this master's threads has ended unexpectedly. */
   record ThreadEnded(String name) implements StandingEvent {}
 

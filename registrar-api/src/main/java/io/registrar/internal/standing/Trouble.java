@@ -52,9 +52,12 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
             + " see 'Deleted files' in the runbook",
         Effect.SPOILS_TAKEOVER),
 
+    UNWRITABLE("its storage takes no write: %s"),
+
     // A standby finds these in the registry.
     MOVED("%s", Effect.STOPS_READS, Effect.SPOILS_TAKEOVER, Effect.STALLS_COPY),
     REGISTRY_REFUSED("%s", Effect.STOPS_READS, Effect.SPOILS_TAKEOVER, Effect.STALLS_COPY),
+    OTHER_APPLICATION("%s", Effect.SPOILS_TAKEOVER),
     UNREADABLE("%s", Effect.STALLS_COPY),
 
     // A standby meets these as it tries to lead.

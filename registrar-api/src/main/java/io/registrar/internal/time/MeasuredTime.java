@@ -9,7 +9,7 @@ import java.util.function.BiPredicate;
  * The time for which masters have led, in this term and in earlier ones, with a lower bound for the
  * stamps that they issued in each interval of it. A stamp that is lower than all stamps of the last
  * measured hour was issued more than an hour ago, whatever any wall clock has done meanwhile. The
- * time between terms counts as none.
+ * time between terms counts only where {@link TimeLedger#stretchesAt} proves it.
  *
  * <p>Immutable. Its methods take {@code at} in milliseconds since this term began.
  *

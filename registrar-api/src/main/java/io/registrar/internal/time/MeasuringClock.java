@@ -5,6 +5,7 @@ import io.registrar.RegistrarOptions;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.time.Interval.Trust;
+import io.registrar.record.MesosKinds;
 import io.registrar.record.Records;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,10 +41,12 @@ public final class MeasuringClock implements TermClock {
   private static final int PARTS = 8;
 
   private final TwoClocks clocks;
+  private final LongSupplier nanoTime;
   private final String term;
   private final List<String> kinds;
   private final long ledBefore;
   private final long firstSave;
+  private final boolean countsDowntime;
 
   /**
    * Whether measured time is worth saving. The flag starts true if a record can expire. Each {@link
@@ -76,8 +79,12 @@ public final class MeasuringClock implements TermClock {
       String term,
       List<String> kinds) {
     Optional<TimeLedger> ledger = TimeLedger.in(recovered);
-    this.clocks =
-        new TwoClocks(local, nanoTime, lags, ledger.map(TimeLedger::stretches).orElse(List.of()));
+    this.nanoTime = nanoTime;
+    Instant now = local.instant();
+    List<Interval> earlier =
+        ledger.map(it -> it.stretchesAt(Millis.of(now), originOf(now))).orElse(List.of());
+    countsDowntime = ledger.filter(it -> !it.stretches().equals(earlier)).isPresent();
+    this.clocks = new TwoClocks(local, nanoTime, lags, earlier);
     this.term = term;
     this.kinds = kinds;
     ledBefore = ledger.map(TimeLedger::ledBeforeMillis).orElse(0L);
@@ -86,6 +93,11 @@ public final class MeasuringClock implements TermClock {
     // its time would count towards any retention.
     firstSave =
         wanted ? Math.min(ledBefore / 2, LATEST_FIRST_SAVE_MILLIS) : LATEST_FIRST_SAVE_MILLIS;
+  }
+
+  /** Whether the time before this term counts, so that records may be due from its start. */
+  public boolean countsDowntime() {
+    return countsDowntime;
   }
 
   @Override
@@ -125,7 +137,9 @@ public final class MeasuringClock implements TermClock {
         wanted = true;
         save(edit);
       }
-    } else if (TimeLedger.in(records).filter(it -> it.allows(edit.now(), trust)).isEmpty()) {
+    } else if (TimeLedger.in(records)
+        .filter(it -> it.allows(edit.now(), trust, originOf(edit.now())))
+        .isEmpty()) {
       save(edit);
     } else if (!busy) {
       busy = !edit.changed().contains(TimeLedger.KEY);
@@ -160,7 +174,10 @@ public final class MeasuringClock implements TermClock {
     return records.kinds().stream()
         .filter(kind -> !kind.startsWith("registrar-"))
         .anyMatch(
-            kind -> RegistrarOptions.BUILT_IN.stream().noneMatch(it -> it.kind().equals(kind)));
+            kind ->
+                MesosKinds.has(kind)
+                    ? records.stored(kind).limit(1).noneMatch(MesosKinds::isBuiltIn)
+                    : RegistrarOptions.BUILT_IN.stream().noneMatch(it -> it.kind().equals(kind)));
   }
 
   /** An idle leader doubles the pause between saves, up to an eighth of the shortest retention. */
@@ -182,8 +199,14 @@ public final class MeasuringClock implements TermClock {
     savedAt = led();
     busy = false;
     remove(edit); // or an unreadable ledger would make the put fail
-    edit.put(TimeLedger.Stored.TYPE, new TimeLedger(term, intervals, savedAt, ledBefore));
+    edit.put(
+        TimeLedger.Stored.TYPE,
+        new TimeLedger(term, intervals, savedAt, ledBefore, originOf(edit.now())));
     return true;
+  }
+
+  private long originOf(Instant now) {
+    return Millis.of(now) - nanoTime.getAsLong() / 1_000_000;
   }
 
   private static boolean remove(Draft edit) throws Refusal {

@@ -24,10 +24,19 @@ import org.slf4j.LoggerFactory;
  *     issued since this ledger was saved
  * @param ledMillis how long the maintaining term had lasted when it saved this ledger
  * @param ledBeforeMillis how long the term before had lasted at its last save
+ * @param origin the time of day minus the monotonic clock at the save, in milliseconds. No stamp
+ *     since has differed from that by more than {@link #IN_STEP_MILLIS}. Null if that is not known
  */
 public record TimeLedger(
-    String term, List<Interval> stretches, long ledMillis, long ledBeforeMillis) {
+    String term,
+    List<Interval> stretches,
+    long ledMillis,
+    long ledBeforeMillis,
+    @Nullable Long origin) {
   private static final Logger LOG = LoggerFactory.getLogger(TimeLedger.class);
+
+  /** How far the two clocks may part, as by slewing or a slow operation, and still agree. */
+  private static final long IN_STEP_MILLIS = 2_000;
 
   /** Stands for terms that kept no ledger. They may have issued any stamp, however low. */
   private static final Interval UNMEASURED = new Interval(0, Millis.of(Instant.MIN), Trust.SURE);
@@ -89,7 +98,29 @@ public record TimeLedger(
   private TimeLedger handedTo(String next, List<Interval> between) {
     List<Interval> all = new ArrayList<>(stretches);
     all.addAll(between);
-    return new TimeLedger(next, all, 0, ledMillis);
+    return new TimeLedger(next, all, 0, ledMillis, between.isEmpty() ? origin : null);
+  }
+
+  /**
+   * The intervals, in which the time since the save counts if the wall clock and the monotonic
+   * clock agree on its length. They do until the machine boots again, or its clock is stepped. On
+   * another machine, the wall clock would have to be wrong by just the difference of the uptimes.
+   */
+  List<Interval> stretchesAt(long now, long originNow) {
+    Interval since = stretches.get(stretches.size() - 1);
+    long proven = now - since.from() - IN_STEP_MILLIS;
+    if (origin == null
+        || isOutOfStep(originNow)
+        || proven <= IN_STEP_MILLIS) { // less would not outweigh the margin
+      return stretches;
+    }
+    List<Interval> all = new ArrayList<>(stretches);
+    all.set(all.size() - 1, new Interval(proven, since.from() - IN_STEP_MILLIS, since.trust()));
+    return all;
+  }
+
+  private boolean isOutOfStep(long originNow) {
+    return origin != null && Math.abs(originNow - origin) > IN_STEP_MILLIS;
   }
 
   /** Whether this ledger was saved before its term had read another machine's clock. */
@@ -111,8 +142,10 @@ public record TimeLedger(
   }
 
   /** Whether the ledger's last interval covers this stamp, so that no correction is needed. */
-  boolean allows(Instant stamp, Trust trust) {
+  boolean allows(Instant stamp, Trust trust, long originNow) {
     Interval since = stretches.get(stretches.size() - 1);
-    return Millis.of(stamp) >= since.from() && trust.compareTo(since.trust()) <= 0;
+    return Millis.of(stamp) >= since.from()
+        && trust.compareTo(since.trust()) <= 0
+        && !isOutOfStep(originNow);
   }
 }

@@ -11,14 +11,10 @@ import java.util.function.Supplier;
 /**
  * What our own admin port and meters see of an elector, beyond its promised methods. Thread-safe.
  */
-public interface ElectorView {
+public interface ElectorView extends LeaderElector, StarterHooks {
+  /** See {@link StarterHooks#of}. */
   static ElectorView of(LeaderElector elector) {
-    return ((Source) elector).view();
-  }
-
-  /** Every elector implements this interface. */
-  interface Source {
-    ElectorView view();
+    return (ElectorView) StarterHooks.of(elector);
   }
 
   /** Where the registry is now; a move changes that. */
@@ -30,10 +26,7 @@ public interface ElectorView {
   /** Returns the master's current role and health. Does not block. */
   Standing standing();
 
-  /** Whether this master is set never to stand for election. */
-  boolean neverLeads();
-
-  LocalCopy copy();
+  LocalCopy localCopy();
 
   Terms terms();
 

@@ -2,7 +2,6 @@ package io.registrar.leader.internal;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.leader.LeaderElector;
 import io.registrar.spi.RecordKey;
 import io.registrar.watch.internal.LatestRegistry.State;
 import io.registrar.watch.internal.WatchPosition;
@@ -36,7 +35,7 @@ public record Resumption(
    * @param askedAt when the client came, by {@link System#nanoTime}
    */
   public static Resumption of(
-      LeaderElector elector, Optional<WatchPosition> position, State now, long askedAt)
+      ElectorView elector, Optional<WatchPosition> position, State now, long askedAt)
       throws InterruptedException {
     if (position.isEmpty()) {
       return new Resumption(Optional.empty(), "no position was given", false, false);
@@ -44,7 +43,7 @@ public record Resumption(
     WatchPosition seen = position.get();
     boolean behind = now.registry().version() < seen.version();
     Optional<List<RecordKey>> keys =
-        behind ? Optional.empty() : ElectorView.of(elector).copy().latest().keysSince(seen);
+        behind ? Optional.empty() : elector.localCopy().latest().keysSince(seen);
     if (keys.isPresent()) {
       return new Resumption(keys, "", false, false);
     }
@@ -60,10 +59,9 @@ public record Resumption(
   }
 
   /** Whether commits that the client has seen are gone, and not merely unknown to this master. */
-  private static boolean wasUndone(
-      LeaderElector elector, WatchPosition seen, State now, long askedAt)
+  private static boolean wasUndone(ElectorView elector, WatchPosition seen, State now, long askedAt)
       throws InterruptedException {
-    State last = ElectorView.of(elector).copy().last().orElse(now);
+    State last = elector.localCopy().last().orElse(now);
     if (last.lineage().undoes(seen.registry(), seen.version())) {
       return true;
     }
@@ -74,7 +72,7 @@ public record Resumption(
   }
 
   /** Whether the storage lacks this version. Only a copy newer than the request can prove it. */
-  private static boolean isBeyondStorage(LeaderElector elector, long version, long askedAt)
+  private static boolean isBeyondStorage(ElectorView elector, long version, long askedAt)
       throws InterruptedException {
     Optional<Registrar> leads = elector.registrar();
     if (leads.isPresent()) {

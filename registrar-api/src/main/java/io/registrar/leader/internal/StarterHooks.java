@@ -1,16 +1,39 @@
 package io.registrar.leader.internal;
 
+import io.registrar.leader.LeaderElector;
+
 /**
  * What our Spring Boot starter and lock provider need of an elector, beyond its promised methods.
  */
 public interface StarterHooks {
+  /**
+   * @throws IllegalArgumentException if it is a fake or a wrapper
+   */
+  static StarterHooks of(LeaderElector elector) {
+    if (elector instanceof StarterHooks real) {
+      return real;
+    }
+    throw new IllegalArgumentException(
+        "this needs the elector that ElectorBuilder.start has given, and not a "
+            + elector.getClass().getName());
+  }
+
   /**
    * From now on, the term still commits, grants holds and runs its tasks, but expires no record and
    * marks no agent.
    */
   void markEnding();
 
+  /** Whether this master is set never to stand for election. */
   boolean neverLeads();
+
+  /**
+   * If another application could have the same registry by default, waits for the first copy of the
+   * records: for ten seconds at most, and not while the storage is away.
+   *
+   * @throws IllegalStateException if another application has led the registry last
+   */
+  void requireOwnRegistry();
 
   /** Whether the caller is a listener of the current term, for whom standing down does not wait. */
   boolean isCalledByListener();

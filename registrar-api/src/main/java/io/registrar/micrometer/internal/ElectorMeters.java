@@ -8,7 +8,7 @@ import io.registrar.Registrar;
 import io.registrar.UpgradeStatus;
 import io.registrar.internal.LibraryVersion;
 import io.registrar.internal.expiry.Overdue;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.RegistryCopy;
@@ -152,9 +152,7 @@ public final class ElectorMeters {
   private Optional<Stream<Overdue>> overdue(Overdue.Why why) {
     return elector
         .registrar()
-        .map(
-            now ->
-                TopPackage.access().behind(now).overdue().stream().filter(it -> it.why() == why));
+        .map(now -> LeadingRegistrar.of(now).overdue().stream().filter(it -> it.why() == why));
   }
 
   private void backups() {

@@ -32,7 +32,7 @@ public final class CellElection implements Election, AutoCloseable {
   private static final Duration LAST_CALLS = Duration.ofMillis(900);
 
   private final Lock closing = new ReentrantLock();
-  private final CellDriver seat;
+  private final CellProtocolRunner seat;
   private final CellCalls asking;
 
   /** Renewals have threads of their own, so that campaigns and queries cannot delay them. */
@@ -47,7 +47,7 @@ public final class CellElection implements Election, AutoCloseable {
    */
   public CellElection(ElectionCell cell, String place, Duration lease) {
     this.seat =
-        new CellDriver(
+        new CellProtocolRunner(
             Objects.requireNonNull(cell, "cell"),
             Objects.requireNonNull(place, "place"),
             CellNote.requireLease(lease).truncatedTo(ChronoUnit.MILLIS));

@@ -18,18 +18,18 @@ final class CellLeadership implements Leadership {
 
   private static final Duration RETRY = Duration.ofMillis(50);
 
-  private final CellDriver seat;
+  private final CellProtocolRunner seat;
   private final CellCalls calls;
   private final long term;
   private final AtomicBoolean resigned = new AtomicBoolean();
 
-  private CellLeadership(CellDriver seat, CellCalls calls, long term) {
+  private CellLeadership(CellProtocolRunner seat, CellCalls calls, long term) {
     this.seat = seat;
     this.calls = calls;
     this.term = term;
   }
 
-  static Leadership start(CellDriver seat, CellCalls calls, long term) {
+  static Leadership start(CellProtocolRunner seat, CellCalls calls, long term) {
     CellLeadership leadership = new CellLeadership(seat, calls, term);
     CellCalls.daemon("registrar-cell-lease", leadership::renewUntilEnd).start();
     return leadership;
@@ -86,7 +86,7 @@ final class CellLeadership implements Leadership {
   }
 
   /** After one silent call, a term has time left for another read and write. */
-  private static Duration limit(CellDriver seat) {
+  private static Duration limit(CellProtocolRunner seat) {
     return seat.lease().dividedBy(4);
   }
 
@@ -99,7 +99,7 @@ final class CellLeadership implements Leadership {
   }
 
   /** Vacates the cell if it holds a void note of this seat. An interrupt does not prevent that. */
-  static void release(CellDriver seat, CellCalls calls) {
+  static void release(CellProtocolRunner seat, CellCalls calls) {
     Deadline deadline = Deadline.after(RELEASE);
     boolean interrupted = false;
     String why = "the cell refuses the write";
@@ -108,7 +108,8 @@ final class CellLeadership implements Leadership {
         interrupted |= Thread.interrupted();
         try {
           // A renewal that was under way may get there first.
-          CellDriver.Round round = seat.round(calls, limit(seat), deadline, CellProtocol::release);
+          CellProtocolRunner.Round round =
+              seat.round(calls, limit(seat), deadline, CellProtocol::release);
           if (round.wrote() || !round.triedToWrite()) {
             return;
           }

@@ -2,7 +2,7 @@ package io.registrar.internal.expiry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class ExpiryEndTest {
             edit.put(type, new Lease("worker", edit.now()));
             return true;
           });
-      TopPackage.access().behind(test.registrar()).markEnding();
+      LeadingRegistrar.of(test.registrar()).markEnding();
       test.clock().advance(Duration.ofHours(1));
       assertThat(test.registry().count(type)).isOne();
 

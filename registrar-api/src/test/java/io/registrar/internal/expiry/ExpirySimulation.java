@@ -8,6 +8,7 @@ import io.registrar.internal.audit.AuditRing;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.Drafts;
 import io.registrar.internal.expiry.ExpiryOracle.Change;
+import io.registrar.internal.time.TimeLedger;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.BatchSize;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Terms, clocks and clients around the library's expiry, on one thread and by one seed. */
 final class ExpirySimulation {
@@ -97,6 +99,9 @@ final class ExpirySimulation {
   private long ledBefore;
   private long begun;
 
+  /** The last leader's monotonic clock, which runs on through a stop unless the machine boots. */
+  private LongSupplier uptime = () -> 0;
+
   ExpirySimulation(Random random, long leaseSeconds, long sessionSeconds, With... with) {
     this(
         random, leaseSeconds, sessionSeconds, random.nextLong(4, 13), random.nextLong(4, 16), with);
@@ -160,6 +165,29 @@ final class ExpirySimulation {
     lead(term, types, () -> clients.start(writer, term.inFlight));
   }
 
+  /** Release 1.10.0 measures time alike, but drops what the ledger says of the two clocks. */
+  void leadAsLastRelease(Term term) {
+    dropOrigin();
+    lead(term);
+    dropOrigin();
+  }
+
+  private void dropOrigin() {
+    RecordType<TimeLedger> type =
+        RecordType.json(TimeLedger.KEY.kind(), TimeLedger.class, any -> TimeLedger.KEY.id());
+    Optional<TimeLedger> found = records.bytes(TimeLedger.KEY).map(type.codec()::decode);
+    if (found.isPresent()) {
+      TimeLedger it = found.get();
+      records =
+          records
+              .without(TimeLedger.KEY)
+              .with(
+                  type,
+                  new TimeLedger(
+                      it.term(), it.stretches(), it.ledMillis(), it.ledBeforeMillis(), null));
+    }
+  }
+
   /** A tool, or a version of the application that knows no expiring type, leads. */
   void leadWithoutTypes(Term term) {
     lead(term, List.of(), () -> clients.startWithReceipts(writer));
@@ -178,8 +206,11 @@ final class ExpirySimulation {
     }
     long speed =
         term.clocks == Clocks.MONOTONIC_WRONG ? random.nextLong(500_000, 5_000_000) : 1_000_000;
-    long origin = random.nextLong();
-    LongSupplier nanoTime = () -> origin + (time.now() - begun) * speed;
+    long afterABoot = random.nextLong();
+    long origin = afterABoot % 4 == 0 ? afterABoot : uptime.getAsLong();
+    long started = time.now();
+    LongSupplier nanoTime = () -> origin + (time.now() - started) * speed;
+    uptime = nanoTime;
     writer = new SimulatedWriter(time, oracle, records, term.commitMillis);
     deadline = new LeaseDeadline(workers, usual.keys());
     deadline.graceBegins(led());
@@ -335,7 +366,8 @@ final class ExpirySimulation {
                 Principal.MASTER,
                 wall.instant(),
                 ages,
-                clients.types.toArray(RecordType<?>[]::new));
+                Stream.<RecordType<?>>concat(clients.types.stream(), Stream.of(workers.type))
+                    .toArray(RecordType<?>[]::new));
           }
 
           @Override

@@ -212,6 +212,7 @@ class ExpirySimulationTest {
         case 0 ->
             world.leadAsEarlierRelease(millis, faults.get(0).hasOther ? Clocks.ONE_RIGHT : clocks);
         case 1 -> world.leadWithoutTypes(term);
+        case 2 -> world.leadAsLastRelease(term);
         default -> world.lead(term);
       }
       world.pause(downtime(random));

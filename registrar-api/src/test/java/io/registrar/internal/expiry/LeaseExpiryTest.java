@@ -11,7 +11,7 @@ import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.expiry.Overdue.Why;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.time.TermClock;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
@@ -51,7 +51,7 @@ class LeaseExpiryTest {
   }
 
   private static List<Overdue> overdue(Registrar registrar) {
-    return TopPackage.access().behind(registrar).overdue();
+    return LeadingRegistrar.of(registrar).overdue();
   }
 
   @Test

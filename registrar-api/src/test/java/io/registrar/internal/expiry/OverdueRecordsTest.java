@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Refusal;
 import io.registrar.internal.expiry.Overdue.Why;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
 import java.time.Duration;
@@ -145,7 +145,7 @@ class OverdueRecordsTest {
   }
 
   private List<Overdue> overdue() {
-    return TopPackage.access().behind(registry.registrar()).overdue();
+    return LeadingRegistrar.of(registry.registrar()).overdue();
   }
 
   private static Overdue overdue(Why why, int records, int seconds) {

@@ -8,7 +8,8 @@ import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.edit.Draft;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.time.TimeLedger;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
@@ -19,6 +20,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import io.registrar.spi.support.Deadline;
 import io.registrar.testing.ForwardingSession;
 import io.registrar.testing.ForwardingStorage;
 import io.registrar.testing.SettableClock;
@@ -87,6 +89,20 @@ class ShortTermsTest {
   }
 
   @Test
+  @Tag("slow")
+  void theFirstOperationAfterAStopFindsNoRecordThatHasRunOut() throws Exception {
+    try (Registrar first = lead(options(TYPE))) {
+      first.applyAndWait(PUT).result();
+    }
+    Deadline stop = Deadline.after(KEPT.plusSeconds(5));
+    await().atMost(LONG).until(stop::hasPassed);
+
+    try (Registrar next = lead(options(TYPE))) {
+      assertThat(next.applyAndWait(edit -> edit.get(TYPE, "a")).result()).isEmpty();
+    }
+  }
+
+  @Test
   void theLastSaveGetsLessThanTheStoreTimeout() throws Exception {
     Deque<Duration> timeouts = new ConcurrentLinkedDeque<>();
     Storage watched =
@@ -144,7 +160,7 @@ class ShortTermsTest {
             .atMost(LONG)
             .until(
                 () ->
-                    TopPackage.access().behind(second).overdue().stream()
+                    LeadingRegistrar.of(second).overdue().stream()
                         .anyMatch(
                             it -> it.why() == Overdue.Why.REMOVAL_FAILS && it.records() == 2));
         assertThat(second.hasTerminated()).isFalse();
@@ -176,7 +192,7 @@ class ShortTermsTest {
       first.applyAndWait(PUT).result();
     }
     try (Registrar tool = lead(options())) {
-      TopPackage.access().behind(tool).onManualClock().run();
+      LeadingRegistrar.of(tool).onManualClock().run();
       assertThat(TimeLedger.isIn(tool.registry().records())).isTrue();
     }
     lead(options(daily).trustedClock(Clock.systemUTC())).close();
@@ -193,11 +209,10 @@ class ShortTermsTest {
     var damaged = new StoredRecord(TimeLedger.KEY, "nonsense".getBytes(UTF_8));
     try (Registrar registrar = lead(options(TYPE))) {
       registrar.applyAndWait(PUT).result();
-      TopPackage.access()
-          .behind(registrar)
+      registrar
           .applyAndWait(
               edit -> {
-                edit.putStored(damaged);
+                ((Draft) edit).putStored(damaged);
                 return true;
               },
               Principal.MASTER)
@@ -220,7 +235,7 @@ class ShortTermsTest {
       var expected = new Overdue("session", Overdue.Why.NO_SECOND_CLOCK, 1, Duration.ofDays(2));
       await()
           .atMost(LONG)
-          .until(() -> TopPackage.access().behind(second).overdue(), List.of(expected)::equals);
+          .until(() -> LeadingRegistrar.of(second).overdue(), List.of(expected)::equals);
       second.ages().confirm(clock.instant());
       await().atMost(LONG).until(() -> second.registry().count(daily) == 0);
     }

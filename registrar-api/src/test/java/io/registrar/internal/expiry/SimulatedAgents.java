@@ -3,7 +3,7 @@ package io.registrar.internal.expiry;
 import io.registrar.Ages;
 import io.registrar.Operation;
 import io.registrar.failover.Pruning;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.edit.DraftOperation;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.MarkAgentGone;
 import io.registrar.record.Agent;
@@ -47,13 +47,13 @@ final class SimulatedAgents {
                 new AdmitAgent(id, INFO).perform(edit);
                 return new MarkAgentGone(id, wall.instant()).perform(edit);
               };
-          writer.submit(TopPackage.access().onDraft(mark));
+          writer.submit(DraftOperation.of(mark));
         });
     time.repeat(
         () -> 1_000,
         () ->
             pruning
                 .choose(writer.records(), ages, wall.instant())
-                .ifPresent(choice -> writer.submit(TopPackage.access().onDraft(choice))));
+                .ifPresent(choice -> writer.submit(DraftOperation.of(choice))));
   }
 }

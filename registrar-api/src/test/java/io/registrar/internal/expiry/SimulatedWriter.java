@@ -1,11 +1,13 @@
 package io.registrar.internal.expiry;
 
+import io.registrar.BusyException;
 import io.registrar.Outcome;
+import io.registrar.OutcomeUnknownException;
 import io.registrar.Refusal;
+import io.registrar.UnreachableException;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryOracle.Change;
-import io.registrar.internal.leading.TopPackage;
 import io.registrar.record.Records;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -133,7 +135,7 @@ final class SimulatedWriter {
   }
 
   private static <R> CompletableFuture<R> busy() {
-    return CompletableFuture.failedFuture(TopPackage.access().busy("no room"));
+    return CompletableFuture.failedFuture(new BusyException("no room", null));
   }
 
   Records records() {
@@ -227,7 +229,7 @@ final class SimulatedWriter {
       time.after(0, this::decide);
     }
     if (fails) {
-      var why = TopPackage.access().unreachable("an outage", new IOException());
+      var why = new UnreachableException("an outage", new IOException());
       batch.forEach(it -> it.completeExceptionally(why));
     } else {
       answers.forEach(Runnable::run);
@@ -246,6 +248,6 @@ final class SimulatedWriter {
     ended = true;
     List<Queued<?>> failed = List.copyOf(unanswered);
     unanswered.clear();
-    failed.forEach(it -> it.completeExceptionally(TopPackage.access().unknown("killed", null)));
+    failed.forEach(it -> it.completeExceptionally(new OutcomeUnknownException("killed", null)));
   }
 }

@@ -9,7 +9,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryEdit;
 import io.registrar.UnreachableException;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
@@ -105,7 +105,7 @@ class StalledLeaderTest {
       clock.advance(Duration.ofSeconds(1));
       registrar.applyAndWait(RegistryEdit::fencingToken).result();
     }
-    TopPackage.access().behind(registrar).onManualClock().run();
+    LeadingRegistrar.of(registrar).onManualClock().run();
     assertThat(registrar.registry().count(TYPE)).isZero();
   }
 
@@ -131,7 +131,7 @@ class StalledLeaderTest {
   }
 
   private void assertKeptForOneGrace() {
-    Runnable expire = TopPackage.access().behind(registrar).onManualClock();
+    Runnable expire = LeadingRegistrar.of(registrar).onManualClock();
     expire.run();
     clock.advance(TYPE.grace().minusSeconds(1));
     expire.run();

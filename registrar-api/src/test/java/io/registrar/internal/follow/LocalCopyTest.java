@@ -7,7 +7,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.follow.CatchUpReadsTest.Note;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
@@ -70,7 +70,7 @@ class LocalCopyTest {
                 })
             .result();
       }
-      ForeignCalls calls = TopPackage.access().behind(registrar).calls();
+      ForeignCalls calls = LeadingRegistrar.of(registrar).calls();
       copy.attach(storage, copy.setup(OPTIONS, OPTIONS.observer(), calls));
     }
   }

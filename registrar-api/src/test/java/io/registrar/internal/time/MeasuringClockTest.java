@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the ledger costs, and what a confirmed time and a deadline make of it. */
 class MeasuringClockTest {
@@ -163,6 +165,32 @@ class MeasuringClockTest {
     wall.advance(DAY.multipliedBy(2));
     assertThat(clock.untilReached(stamp)).isZero();
     assertThat(clock.untilReached(stamp.plus(DAY))).isEqualTo(DAY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"600, 600, true", "600, 30, false", "30, 600, false", "86400, 600, false"})
+  void downtimeCountsOnlyIfBothClocksAgreeOnIt(long byWall, long byMonotonic, boolean old)
+      throws Refusal {
+    Instant stamp = write(EXPIRING);
+    wall.advance(Duration.ofSeconds(byWall));
+    nanos += byMonotonic * 1_000_000_000;
+    clock = takeOver();
+
+    assertThat(clock.ages().oldBefore(Duration.ofSeconds(20)).isAfter(stamp)).isEqualTo(old);
+    assertThat(clock.ages().oldBefore(Duration.ofSeconds(601))).isBeforeOrEqualTo(stamp);
+  }
+
+  @Test
+  void aStampOfAClockThatWasSetBackForAWhileKeepsItsRetention() throws Refusal {
+    write(EXPIRING);
+    nanos += 500_000_000_000L;
+    wall.advance(Duration.ofSeconds(1));
+    Instant behind = write(EXPIRING);
+    wall.advance(Duration.ofSeconds(509));
+    nanos += 10_000_000_000L;
+    clock = takeOver();
+
+    assertThat(clock.ages().oldBefore(Duration.ofSeconds(60))).isBeforeOrEqualTo(behind);
   }
 
   @Test

@@ -105,6 +105,16 @@ class DiagnosisTest {
     until("out of order", () -> elector.health().explanation().contains("own.db has been deleted"));
   }
 
+  @Test
+  void aMasterIsOutOfOrderWhileItsStorageTakesNoWrite() {
+    answers.put("whyUnwritable", () -> Optional.of("the disk is full"));
+    until("out of order", () -> elector.health().explanation().contains("the disk is full"));
+    assertThat(elector.registrar()).isPresent();
+
+    answers.remove("whyUnwritable");
+    until("in order", () -> elector.health().isInOrder());
+  }
+
   private String loseTheLease() throws Exception {
     // By the time that a term is counted, it watches its lease.
     until("the term", () -> ElectorView.of(elector).terms().begun() > 0);

@@ -9,7 +9,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.registrar.Registrar;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderListener;
 import io.registrar.leader.internal.ElectorView;
@@ -127,7 +127,7 @@ class GraceAtTakeoverTest {
 
     /** Each round ends with a new list of the overdue records. */
     private void awaitARoundOfExpiry(Registrar term) {
-      var inner = TopPackage.access().behind(term);
+      var inner = LeadingRegistrar.of(term);
       var before = inner.overdue();
       LifeCycle.until(
           "a round of expiry",

@@ -106,7 +106,7 @@ class CellLeaseTest {
           Uninterruptibly.sleep(BRIEF);
           leaveNote(NEVER);
         };
-    CellProtocol standby = bid(new CellDriver(cell, "memory", BRIEF)).read();
+    CellProtocol standby = bid(new CellProtocolRunner(cell, "memory", BRIEF)).read();
 
     long aLeaseAfterTheRequest = standby.seen().until() + NEVER.toNanos();
     CellProtocol later =
@@ -117,7 +117,7 @@ class CellLeaseTest {
 
   @Test
   void aBidThatIsOvertakenLoses() throws Exception {
-    CellDriver seat = new CellDriver(cell, "memory", NEVER);
+    CellProtocolRunner seat = new CellProtocolRunner(cell, "memory", NEVER);
     cell.afterRead = () -> leaveNote(NEVER);
 
     assertThat(bid(seat).triedToWrite()).isTrue();
@@ -126,7 +126,7 @@ class CellLeaseTest {
 
   @Test
   void aBidThatIsAnsweredAfterItsLeaseLoses() throws Exception {
-    CellDriver seat = new CellDriver(cell, "memory", BRIEF);
+    CellProtocolRunner seat = new CellProtocolRunner(cell, "memory", BRIEF);
     cell.afterWrite = () -> Uninterruptibly.sleep(BRIEF);
 
     assertThat(bid(seat).wrote()).isTrue();
@@ -135,7 +135,7 @@ class CellLeaseTest {
 
   @Test
   void aBidWinsOneTermForItsOwnCandidate() throws Exception {
-    CellDriver seat = new CellDriver(cell, "memory", NEVER);
+    CellProtocolRunner seat = new CellProtocolRunner(cell, "memory", NEVER);
     bid(seat);
 
     assertThat(seat.win(A)).as("another candidate").isEmpty();
@@ -161,7 +161,7 @@ class CellLeaseTest {
     }
   }
 
-  private CellDriver.Round bid(CellDriver seat) throws StorageException {
+  private CellProtocolRunner.Round bid(CellProtocolRunner seat) throws StorageException {
     return seat.round(calls, LONG, Deadline.after(LONG), (state, now) -> state.bid(B, now));
   }
 

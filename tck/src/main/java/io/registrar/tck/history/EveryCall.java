@@ -1,7 +1,6 @@
 package io.registrar.tck.history;
 
 import io.registrar.spi.Floor;
-import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Storage;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,7 +19,7 @@ public final class EveryCall {
                 .filter(session -> commitsAndConfirms(session, timeout));
     ObservedRegistry.patiently("7.3", "an acquire with a commit and a confirm", timeout, write);
     ObservedRegistry.patiently("7.3", "a read", timeout, () -> registry.read(storage, timeout));
-    if (storage instanceof HeadLookup) {
+    if (storage.headLookup().isPresent()) {
       ObservedRegistry.patiently(
           "7.3", "a readHead", timeout, () -> registry.readHead(storage, timeout));
     }

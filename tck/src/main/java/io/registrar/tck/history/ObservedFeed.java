@@ -2,7 +2,6 @@ package io.registrar.tck.history;
 
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
-import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.tck.fault.Deadline;
@@ -137,7 +136,7 @@ public final class ObservedFeed {
     if (feed == null) {
       feed =
           kind == Kind.MERGED
-              ? ((MergedChanges) storage).mergedChanges(copy.version())
+              ? storage.mergedFeed().orElseThrow().mergedChanges(copy.version())
               : storage.changes(copy.version());
     }
     return feed;

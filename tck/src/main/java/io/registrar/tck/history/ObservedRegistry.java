@@ -90,7 +90,7 @@ public final class ObservedRegistry {
     long invoked = System.nanoTime();
     try {
       HeadLookup.Head head =
-          timed("readHead", timeout, () -> ((HeadLookup) storage).readHead(timeout));
+          timed("readHead", timeout, () -> storage.headLookup().orElseThrow().readHead(timeout));
       long op = NumberedBatch.number(head.header().bytes());
       add(new Call.HeadRead(client(), invoked, System.nanoTime(), head.version(), op));
       return Optional.of(head);

@@ -2,8 +2,6 @@ package io.registrar.tck.network;
 
 import io.registrar.spi.Capability;
 import io.registrar.spi.Floor;
-import io.registrar.spi.HeadLookup;
-import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.TooLate;
@@ -110,7 +108,7 @@ final class RecordScript implements TrialScript {
     if (near.capabilities().contains(Capability.CHANGES)) {
       bystander =
           new ObservedFeed(registry, near, ObservedFeed.Kind.EACH_COMMIT, near, LONG_TIMEOUT);
-    } else if (near instanceof MergedChanges) {
+    } else if (near.mergedFeed().isPresent()) {
       bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.MERGED, near, LONG_TIMEOUT);
     }
   }
@@ -280,7 +278,7 @@ final class RecordScript implements TrialScript {
     mustKeepUp(follower);
     if (!registry.isClosed(far)) {
       // A reply that was left on a connection would be taken for one of these.
-      if (far instanceof HeadLookup) {
+      if (far.headLookup().isPresent()) {
         registry.readHead(far, SHORT_TIMEOUT);
       }
       registry.read(far, SHORT_TIMEOUT);

@@ -6,9 +6,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.Floor;
-import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Leadership;
-import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -48,9 +46,9 @@ enum TimedCall {
 
   boolean isOfferedBy(Storage storage) {
     return switch (this) {
-      case READ_HEAD -> storage instanceof HeadLookup;
+      case READ_HEAD -> storage.headLookup().isPresent();
       case FEED, IDLE_FEED -> storage.capabilities().contains(Capability.CHANGES);
-      case MERGED_FEED, IDLE_MERGED_FEED -> storage instanceof MergedChanges;
+      case MERGED_FEED, IDLE_MERGED_FEED -> storage.mergedFeed().isPresent();
       case CAMPAIGN, LEADER, DEPOSE, CAMPAIGN_IN_VAIN ->
           storage.capabilities().contains(Capability.ELECTION);
       default -> true;
@@ -82,7 +80,7 @@ enum TimedCall {
       case CONFIRM -> () -> session.confirm(timeout);
       case READ -> () -> far.read(timeout);
       case PAGE -> nextPage(far.read(timeout), stage.proxy.injector);
-      case READ_HEAD -> () -> ((HeadLookup) far).readHead(timeout);
+      case READ_HEAD -> () -> far.headLookup().orElseThrow().readHead(timeout);
       case CLOCK -> () -> far.clockElsewhere(timeout);
       case FEED, MERGED_FEED, IDLE_FEED, IDLE_MERGED_FEED -> {
         ChangeFeed feed = feed(far, session);
@@ -142,7 +140,7 @@ enum TimedCall {
     }
     return this == FEED || this == IDLE_FEED
         ? far.changes(version)
-        : ((MergedChanges) far).mergedChanges(version);
+        : far.mergedFeed().orElseThrow().mergedChanges(version);
   }
 
   /** Each {@code next} has the whole timeout, so reading stops after the first that sends. */

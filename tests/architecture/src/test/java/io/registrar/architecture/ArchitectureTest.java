@@ -198,7 +198,10 @@ class ArchitectureTest {
     @Override
     public SliceIdentifier getIdentifierOf(JavaClass type) {
       Matcher room = ROOM.matcher(type.getPackageName());
-      return room.lookingAt() ? SliceIdentifier.of(room.group(1)) : SliceIdentifier.ignore();
+      boolean isValue = type.getName().startsWith("io.registrar.leader.LeaderEnd"); // in Ending
+      return room.lookingAt() && !isValue
+          ? SliceIdentifier.of(room.group(1))
+          : SliceIdentifier.ignore();
     }
 
     @Override
@@ -260,17 +263,27 @@ class ArchitectureTest {
         .allMatch(it -> it.getModifiers().contains(JavaModifier.PUBLIC));
   }
 
-  /** Internal packages may use the public value types and exceptions, but not the facades. */
+  /** Internal packages may use the public interfaces, values and exceptions, but nothing above. */
   @ArchTest
-  static final ArchRule internalPackagesDoNotUseTheFacades =
+  static final ArchRule internalPackagesDoNotUseWhatUsesThem =
       noClasses()
           .that()
           .resideInAPackage("io.registrar.internal..")
-          .and()
-          .doNotHaveSimpleName("TopPackage")
           .should()
           .dependOnClassesThat()
-          .haveNameMatching("io\\.registrar\\.(leader\\..*|Registrar|Registry(Edit|Reader|Move))");
+          .haveNameMatching("io\\.registrar\\.(leader\\.(?!LeaderEnd).*|Registry(Reader|Move))");
+
+  @ArchTest
+  static void theFrontNamesInternalClassesOnlyInItsFactories(JavaClasses classes) {
+    for (String name : List.of("Registrar", "RegistryEdit", "leader.LeaderElector")) {
+      JavaClass front = classes.get("io.registrar." + name);
+      assertThat(front.isInterface()).as(name).isTrue();
+      assertThat(front.getDirectDependenciesFromSelf())
+          .filteredOn(it -> it.getTargetClass().getPackageName().contains(".internal"))
+          .allMatch(
+              it -> it.getDescription().startsWith("Method <io.registrar.Registrar.recover("));
+    }
+  }
 
   @ArchTest
   static void theTopPackageStaysSmall(JavaClasses classes) {
@@ -353,7 +366,7 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat(
               resideInAPackage("io.registrar..internal..")
-                  .and(resideOutsideOfPackage("io.registrar.spring.."))
+                  .and(not(resideInAnyPackage("io.registrar.spring..", "io.registrar.shedlock..")))
                   .and(
                       not(
                           simpleName("StarterHooks")

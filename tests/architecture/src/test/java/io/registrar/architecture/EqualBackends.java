@@ -18,7 +18,7 @@ final class EqualBackends {
     assertThat(classes.stream().filter(EqualBackends::isHook).map(JavaClass::getSimpleName))
         .as(
             "internal interfaces of storages, elections and leaderships; offer a default method in the SPI instead")
-        .containsExactlyInAnyOrder("Succession", "ElectionCheck", "ReplaceableServer");
+        .containsExactlyInAnyOrder("ReplaceableServer");
   }
 
   private static boolean isHook(JavaClass type) {

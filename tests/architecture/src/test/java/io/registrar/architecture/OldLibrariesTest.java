@@ -95,7 +95,7 @@ class OldLibrariesTest {
             .dropWhile(line -> !line.startsWith("| every backend"))
             .takeWhile(line -> line.startsWith("|"))
             .flatMap(row -> Stream.of(row.split("\\|")[2].strip().split(", ")))
-            .filter(floor -> !floor.matches("(SLF4J|commons-io) .*"));
+            .filter(floor -> !floor.matches("(SLF4J|commons-io|Guava) .*"));
     assertThat(table)
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(Library.values()).map(Library::floor).toList());

@@ -7,8 +7,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpServer;
+import io.registrar.Progress;
 import io.registrar.cli.member.MasterClient;
+import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.StorageCatalog;
+import io.registrar.testing.TestRegistrar;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
@@ -46,6 +49,10 @@ class AnswerLimitsTest {
           Map.entry("delete", List.of("job j1")),
           Map.entry("set-aside", List.of("job j1", "job --unreadable --dry_run")),
           Map.entry("take-back", List.of("job j1")),
+          Map.entry(
+              "put-back",
+              List.of(
+                  "WORK/backup --kind=job --save=WORK/saved", "WORK/backup --kind=job --dry_run")),
           Map.entry("watch", List.of("--times=1")),
           Map.entry("logging", List.of("", "debug")),
           Map.entry("member list", List.of("", "--check")),
@@ -65,6 +72,9 @@ class AnswerLimitsTest {
   @BeforeEach
   void start() throws Exception {
     Files.writeString(work.resolve("value"), "{}");
+    try (TestRegistrar empty = TestRegistrar.of()) {
+      SnapshotFile.save(empty.registrar().snapshot(), work.resolve("backup"), Progress.NONE);
+    }
     master = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     master.createContext(
         "/",

@@ -41,6 +41,7 @@ final class MasterLimits {
       case "GET /record/unreadable" ->
           sum(findLeader, limit(ADMIN + "repair.LeaderlessRepair", "READ_WITHIN"));
       case "POST /leader/transfer" -> sum(findLeader, SUCCESSOR);
+      case "POST /put-back" -> sum(findLeader, commit);
       case "POST /upgrade" -> sum(commit, seconds(target, "UpgradeResource", "SECONDS"));
       case "PUT /members/ID",
           "PUT /members/ID/address",

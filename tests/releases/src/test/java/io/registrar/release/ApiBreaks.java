@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javassist.Modifier;
 
 /** What japicmp finds to break a program, when it is compiled or when it is linked. */
 final class ApiBreaks {
@@ -38,7 +39,15 @@ final class ApiBreaks {
     Map<String, List<String>> breaks = new TreeMap<>();
     for (JApiClass type : new JarArchiveComparator(options).compare(of(oldJars), of(newJars))) {
       String name = type.getFullyQualifiedName().replace('$', '.');
-      breaks.put(name, in(type).map(change -> name + change).distinct().toList());
+      List<String> all = in(type).distinct().toList();
+      // That a class has become an interface says this of each method.
+      boolean isNowInterface = all.contains(" CLASS_TYPE_CHANGED");
+      breaks.put(
+          name,
+          all.stream()
+              .filter(change -> !(isNowInterface && change.endsWith("_NOW_ABSTRACT")))
+              .map(change -> name + change)
+              .toList());
     }
     return breaks;
   }
@@ -49,7 +58,13 @@ final class ApiBreaks {
             breaks("", type.getSuperclass()),
             type.getInterfaces().stream().flatMap(it -> breaks("", it)),
             type.getFields().stream().flatMap(it -> breaks("#" + it.getName(), it)),
-            type.getConstructors().stream().flatMap(it -> breaks("#new" + parameters(it), it)),
+            type.getConstructors().stream()
+                .filter(
+                    it ->
+                        it.getOldConstructor()
+                            .filter(old -> Modifier.isPackage(old.getModifiers()))
+                            .isEmpty())
+                .flatMap(it -> breaks("#new" + parameters(it), it)),
             type.getMethods().stream()
                 .flatMap(it -> breaks("#" + it.getName() + parameters(it), it)))
         .flatMap(some -> some);

@@ -38,7 +38,7 @@ public enum Permission {
    *
    * @param agent supplies the id of the agent concerned, or an empty string
    */
-  boolean isGrantedTo(Identity who, Supplier<String> agent) {
+  public boolean isGrantedTo(Identity who, Supplier<String> agent) {
     return this == NONE
         || who.role().isAtLeast(role)
         || who.role() == Role.AGENT && agents == Agents.ITSELF && who.name().equals(agent.get());

@@ -1,6 +1,7 @@
 package io.registrar.admin.internal.config;
 
 import io.registrar.admin.internal.access.AccessRules;
+import io.registrar.spi.internal.OptionTexts;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.Set;

@@ -7,6 +7,7 @@ import io.registrar.record.RecordType;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.internal.OptionNames;
+import io.registrar.spi.internal.OptionTexts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,19 +17,25 @@ import java.util.stream.Stream;
 
 /** Reads the options of an embedder, whose defaults are stricter than the reference master's. */
 public final class EmbedderOptions implements OptionTexts {
-  private static final String PRIVATE_KINDS = "private_kinds";
+  private static final StorageOption<String> PRIVATE_KINDS =
+      StorageOption.text(
+          "private_kinds",
+          "KIND,...",
+          "Further kinds of records whose values only an administrator may read.");
   private static final StorageOption<Boolean> DAEMON =
-      AccessFlags.flag("daemon", "Let the JVM end while the port is open.");
+      OptionTexts.flag("daemon", "Let the JVM end while the port is open.");
   private static final List<StorageOption<Boolean>> LOGINS =
       List.of(AccessFlags.READONLY, AccessFlags.READWRITE);
-  private static final List<String> NAMES =
-      Stream.concat(
-              Stream.of(ListenFlags.OPTIONS, AccessFlags.OPTIONS, RetentionFlags.OPTIONS)
-                  .flatMap(List::stream)
-                  .filter(option -> option != AccessFlags.AGENTS)
-                  .map(StorageOption::name),
-              Stream.of(PRIVATE_KINDS, DAEMON.name()))
+  static final List<StorageOption<?>> ALL =
+      Stream.of(
+              ListenFlags.OPTIONS,
+              AccessFlags.OPTIONS,
+              RetentionFlags.OPTIONS,
+              List.of(PRIVATE_KINDS, DAEMON))
+          .<StorageOption<?>>flatMap(List::stream)
+          .filter(option -> option != AccessFlags.AGENTS)
           .toList();
+  private static final List<String> NAMES = ALL.stream().map(StorageOption::name).toList();
 
   private final Map<String, String> texts;
   private final OptionSpelling spelling;
@@ -42,7 +49,7 @@ public final class EmbedderOptions implements OptionTexts {
   }
 
   /**
-   * @param types the record types that the master knows
+   * @param types the record types that the master knows, also those of its migrations
    * @throws IllegalArgumentException naming the option that is unknown, malformed or missing
    */
   public static AdminSettings read(
@@ -67,7 +74,10 @@ public final class EmbedderOptions implements OptionTexts {
 
   private AdminSettings settings(List<RecordType<?>> types) {
     Threads threads = get(DAEMON) ? Threads.DAEMON : Threads.KEEP_ALIVE;
-    AdminSettings settings = AdminSettings.read(this, privateKinds(types), threads);
+    Set<String> listed = listedKinds(types);
+    Set<String> kinds = new HashSet<>(listed);
+    types.stream().filter(RecordType::isPrivate).forEach(type -> kinds.add(type.kind()));
+    AdminSettings settings = AdminSettings.read(this, Set.copyOf(kinds), threads);
     ListenFlags listen = settings.listen();
     if (!listen.ip().isLoopbackAddress() && LOGINS.stream().anyMatch(it -> find(it).isEmpty())) {
       throw new IllegalArgumentException(
@@ -86,7 +96,7 @@ public final class EmbedderOptions implements OptionTexts {
                   + " standbys can redirect to this master",
               listen.ip().getHostAddress()));
     }
-    if (!settings.privateKinds().isEmpty() && !get(AccessFlags.READWRITE)) {
+    if (!listed.isEmpty() && !get(AccessFlags.READWRITE)) {
       throw new IllegalArgumentException(
           spell(
               spelling,
@@ -98,15 +108,15 @@ public final class EmbedderOptions implements OptionTexts {
   }
 
   /** A misspelt kind would leave the real one readable. */
-  private Set<String> privateKinds(List<RecordType<?>> types) {
+  private Set<String> listedKinds(List<RecordType<?>> types) {
     List<String> known = types.stream().map(RecordType::kind).toList();
     Set<String> kinds = new HashSet<>();
-    for (String kind : texts.getOrDefault(PRIVATE_KINDS, "").split("[,\\s]+")) {
+    for (String kind : find(PRIVATE_KINDS).orElse("").split("[,\\s]+")) {
       if (known.contains(kind)) {
         kinds.add(kind);
       } else if (!kind.isEmpty()) {
         throw new IllegalArgumentException(
-            spelling.of(PRIVATE_KINDS)
+            spelling.of(PRIVATE_KINDS.name())
                 + ": '"
                 + kind
                 + "' is not among this master's types, "

@@ -3,6 +3,7 @@ package io.registrar.admin.internal.config;
 import io.registrar.internal.OwnNameAddress;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
+import io.registrar.spi.internal.OptionTexts;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;

@@ -3,6 +3,7 @@ package io.registrar.admin.internal.config;
 import io.registrar.internal.GarbledPaths;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.spi.StorageOption;
+import io.registrar.spi.internal.OptionTexts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

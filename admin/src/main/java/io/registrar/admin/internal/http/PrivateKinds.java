@@ -2,23 +2,28 @@ package io.registrar.admin.internal.http;
 
 import io.javalin.config.Key;
 import io.javalin.http.Context;
-import io.registrar.admin.internal.access.Authorizer;
+import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.internal.expiry.Receipt;
+import io.registrar.internal.header.RegistryHeader;
 import io.registrar.record.AuditEntry;
+import io.registrar.record.MigrationMark;
+import io.registrar.record.Migrator;
 import io.registrar.record.Records;
 import io.registrar.record.SetAside;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.internal.OptionNames;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Keeps the values of some kinds of records from all but administrators. Every request and every
  * error passes here, and both are closed by default: a route that is not listed below is refused,
  * and the message of an error that is not {@linkplain RequestException#plain plain} is withheld.
  */
-public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
+public record PrivateKinds(Set<String> kinds, AccessRules access, Supplier<Migrator> migrator) {
   static final Key<PrivateKinds> KEY = new Key<>(PrivateKinds.class.getName());
 
   /** Routes whose answers have no value of a record, and no text of an exception. */
@@ -40,7 +45,21 @@ public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
           "GET /openapi.json",
           "GET /redirect");
 
-  /** Routes that get those through {@link #value}, {@link #entry} and {@link #explanation}. */
+  /** Changes that neither show nor copy a value, and whose refusals quote none. */
+  private static final Set<String> ADMINISTRATION =
+      Set.of(
+          "PUT /logging",
+          "POST /leader/transfer",
+          "POST /upgrade",
+          "PUT /members/{id}",
+          "PUT /members/{id}/address",
+          "POST /members/{id}/promote",
+          "DELETE /members/{id}");
+
+  /**
+   * Routes that get values and texts through {@link #value}, {@link #entry} and {@link
+   * #explanation}.
+   */
   private static final Set<String> FILTERED =
       Set.of("GET /history", "GET /master", "GET /records", "GET /status", "GET /upgrade");
 
@@ -49,6 +68,7 @@ public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
       Set.of(SetAside.KIND, Receipt.KIND, AuditEntry.TYPE.kind(), AuditEntry.DECISION.kind());
 
   private static final String NEEDED = PrivateKinds.class.getName();
+  private static final String ADMINISTERS = NEEDED + ".administers";
 
   /** Those of the port that serves this request. */
   public static PrivateKinds of(Context ctx) {
@@ -61,25 +81,53 @@ public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
    * @param route its method, and its path as it was registered
    */
   void admit(Context ctx, String route) {
-    if (kinds.isEmpty() || !reveals(ctx, route)) {
+    if (ADMINISTRATION.contains(route)) {
+      ctx.attribute(ADMINISTERS, true);
+    } else if (!kinds.isEmpty() && reveals(ctx, route)) {
+      requireAdministrator(ctx);
+    }
+  }
+
+  /** After a migration that this master lacks, any kind may hold what was private. */
+  public void admitStored(Context ctx, RegistryHeader stored) {
+    if (!kinds.isEmpty() && !migrator.get().knows(stored.migrated().begun())) {
+      requireAdministrator(ctx);
+    }
+  }
+
+  private void requireAdministrator(Context ctx) {
+    ctx.attribute(NEEDED, Permission.ADMINISTER);
+    if (!hidesFrom(ctx)) {
       return;
     }
-    ctx.attribute(NEEDED, Permission.ADMINISTER);
-    if (hidesFrom(ctx)) {
-      String why =
-          "only an administrator may read the values of "
-              + String.join(", ", new TreeSet<>(kinds))
-              + ", or what may quote them; log in as one, or name another kind";
-      throw Caller.known(ctx).isPresent()
-          ? RequestException.plain(403, why)
-          : RequestException.plain(401, why).with("WWW-Authenticate", AccessFilter.CHALLENGE);
+    String why =
+        "only an administrator may read the values of "
+            + String.join(", ", new TreeSet<>(kinds))
+            + ", or what may quote them; ";
+    if (!hasLogins()) {
+      throw RequestException.plain(
+          403,
+          why
+              + OptionNames.spell(
+                  access.spelling(),
+                  "give the masters {credentials} and log in as one, or {backup_dir} for backups"));
     }
+    why += "log in as one, or name another kind";
+    throw Caller.known(ctx).isPresent()
+        ? RequestException.plain(403, why)
+        : RequestException.plain(401, why).with("WWW-Authenticate", AccessFilter.CHALLENGE);
   }
 
   /** Snapshots and streams are never filtered: one that lacks records would pass for whole. */
   private boolean reveals(Context ctx, String route) {
     return switch (route) {
-      case "GET /snapshot" -> includes(Query.unchecked(ctx).selection().kind());
+      case "GET /snapshot",
+          "PUT /record",
+          "DELETE /record",
+          "POST /record/set-aside",
+          "GET /record/unreadable",
+          "POST /record/set-aside-many" ->
+          includes(Query.unchecked(ctx).selection().kind());
       case "GET /watch" -> {
         Query query = Query.unchecked(ctx);
         yield !query.find("records").equals(Optional.of("false"))
@@ -123,14 +171,17 @@ public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
    */
   public String explanation(Context ctx, String text) {
     return hidesFrom(ctx)
-        ? "the reason may quote a private record; an administrator can read it"
+        ? "the reason may quote a private record; "
+            + (hasLogins() ? "an administrator can read it" : "see the master's log")
         : text;
   }
 
   /** The message of an error, as the caller may see it. */
   String message(Context ctx, RequestException error) {
     String text = String.valueOf(error.getMessage());
-    if (error.isPlain() || !hidesFrom(ctx)) {
+    boolean quotesNothing =
+        error.isPlain() || (error.status() < 500 && ctx.attribute(ADMINISTERS) != null);
+    if (quotesNothing || !hidesFrom(ctx)) {
       return text;
     }
     String what =
@@ -146,10 +197,23 @@ public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
    * @param kind empty for all kinds
    */
   private boolean includes(Optional<String> kind) {
-    return kind.map(one -> kinds.contains(one) || QUOTING.contains(one)).orElse(true);
+    return kind.map(
+            one ->
+                QUOTING.contains(one)
+                    || MigrationMark.isParked(one)
+                    || migrator.get().relatedTo(kinds).contains(one))
+        .orElse(true);
   }
 
   private boolean hidesFrom(Context ctx) {
-    return !kinds.isEmpty() && !authorizer.wouldAllow(Permission.ADMINISTER, Caller.known(ctx));
+    return !kinds.isEmpty()
+        && Caller.known(ctx)
+            .filter(who -> Permission.ADMINISTER.isGrantedTo(who, () -> ""))
+            .isEmpty();
+  }
+
+  /** Otherwise anybody may administer, and still nobody may see private values without a login. */
+  private boolean hasLogins() {
+    return access.enforced().contains(Permission.ADMINISTER);
   }
 }

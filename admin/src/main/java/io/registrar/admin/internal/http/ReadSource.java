@@ -5,7 +5,7 @@ import io.javalin.http.Handler;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
@@ -50,7 +50,7 @@ public record ReadSource(Leader leader) {
 
   private static Optional<Duration> confirm(Registrar registrar) {
     try {
-      return TopPackage.access().behind(registrar).commits.confirmOrAge();
+      return LeadingRegistrar.of(registrar).commits.confirmOrAge();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw RequestException.plain(503, "this master is stopping");

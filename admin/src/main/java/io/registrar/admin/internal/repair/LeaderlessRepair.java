@@ -10,7 +10,6 @@ import io.registrar.admin.internal.http.NotLeadingException;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.internal.standing.Standing;
-import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
@@ -26,7 +25,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Repairs at a master that cannot lead because of a record, and only what it cannot read. */
-record LeaderlessRepair(LeaderElector elector) {
+record LeaderlessRepair(ElectorView elector) {
   private static final Duration READ_WITHIN = Duration.ofSeconds(30);
   private static final Duration ELECTED_WITHIN = Duration.ofSeconds(30);
 
@@ -34,13 +33,13 @@ record LeaderlessRepair(LeaderElector elector) {
    * @throws NotLeadingException if the request belongs at a leader
    */
   static LeaderlessRepair at(Leader leader) {
-    LeaderElector elector =
+    ElectorView elector =
         leader
             .elector()
             .filter(
                 it ->
-                    ElectorView.of(it).standing().phase() != Standing.Phase.ENDED
-                        && ElectorView.of(it).standing().unreadable().isPresent())
+                    it.standing().phase() != Standing.Phase.ENDED
+                        && it.standing().unreadable().isPresent())
             .orElseThrow(NotLeadingException::new);
     try {
       if (leader.another().isPresent()) {
@@ -58,8 +57,7 @@ record LeaderlessRepair(LeaderElector elector) {
 
   /** Reads without a session, so that a refusal or a dry run needs no election. */
   Registry read(Predicate<RecordKey> wanted) {
-    return read(
-        ElectorView.of(elector).lastStorage().orElseThrow(NotLeadingException::new), wanted);
+    return read(elector.lastStorage().orElseThrow(NotLeadingException::new), wanted);
   }
 
   static Registry read(Storage storage, Predicate<RecordKey> wanted) {
@@ -86,7 +84,9 @@ record LeaderlessRepair(LeaderElector elector) {
   }
 
   static void requireUnreadable(Replacement change, ValueCheck check) throws Refusal {
-    if (change.changes() && change.before().flatMap(check::fault).isEmpty()) {
+    if (change.changes()
+        && !check.isUnconvertible()
+        && change.before().flatMap(check::fault).isEmpty()) {
       throw new Refusal(
           Refusal.Cause.CONFLICT,
           "nothing was changed: this master does not lead, and so touches only records that it cannot read; "
@@ -98,11 +98,11 @@ record LeaderlessRepair(LeaderElector elector) {
   <R> Outcome<R> run(Operation<R> operation, Principal principal)
       throws RegistrarException, InterruptedException {
     try {
-      if (ElectorView.of(elector).neverLeads()) {
+      if (elector.neverLeads()) {
         throw new UnavailableException(
             "nothing was changed: this master never leads, so ask one that can");
       }
-      return ElectorView.of(elector).repair().run(operation, principal, ELECTED_WITHIN);
+      return elector.repair().run(operation, principal, ELECTED_WITHIN);
     } catch (UnavailableException e) {
       throw RequestException.plain(503, String.valueOf(e.getMessage()));
     } catch (RecoveryException e) {

@@ -7,7 +7,6 @@ import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.RegistrarOptions;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.http.Caller;
@@ -23,6 +22,7 @@ import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Digest;
+import io.registrar.record.MigrationMark;
 import io.registrar.record.Registry;
 import io.registrar.record.SetAside;
 import io.registrar.snapshot.Selection;
@@ -89,7 +89,7 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
       RepairRequest.requireNotOurs(kind);
       outcome =
           new Outcome.Unchanged<>(
-              UnreadableOfKind.among(now.records(), kind, options(), storage.limits()),
+              UnreadableOfKind.among(now.records(), kind, forms(), storage.limits()),
               now.version());
     } catch (Refusal refused) {
       outcome = new Outcome.Refused<>(refused.cause(), String.valueOf(refused.getMessage()));
@@ -131,9 +131,10 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
       return target.registrar().get().applyAndWait(operation, principal);
     }
     LeaderlessRepair repair = target.leaderless().orElseThrow();
+    StoredForms forms = forms();
     // The digest ensures that the commit moves the values that are judged here.
     for (Replacement move : operation.plan(repair.read(key -> key.kind().equals(kind)).records())) {
-      LeaderlessRepair.requireUnreadable(move, ValueCheck.of(move.key(), options()));
+      LeaderlessRepair.requireUnreadable(move, forms.of(move.key()));
     }
     return repair.run(operation, principal);
   }
@@ -149,8 +150,19 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
     JsonResponses.send(ctx, response.status(), response.content());
   }
 
-  private RegistrarOptions options() {
-    return view().placement().options();
+  private StoredForms forms() {
+    return StoredForms.at(
+        view(),
+        () ->
+            leader
+                .registrar()
+                .map(Registrar::registry)
+                .orElseGet(
+                    () ->
+                        LeaderlessRepair.read(
+                            view().lastStorage().orElseThrow(NotLeadingException::new),
+                            MigrationMark.KEY::equals))
+                .records());
   }
 
   /** Who makes the change: one of the two. */
@@ -163,6 +175,11 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
         new Target(
             registrar,
             registrar.isPresent() ? Optional.empty() : Optional.of(LeaderlessRepair.at(leader)));
+    requireAllowed(settings);
+    return target;
+  }
+
+  static void requireAllowed(AdminSettings settings) {
     if (settings.repairs() == AdminSettings.Repairs.REFUSED) {
       throw RequestException.plain(
           403,
@@ -170,7 +187,6 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
               + settings.access().spelling().of("allow_repairs")
               + "=true");
     }
-    return target;
   }
 
   private RepairRequest request(Query query) {
@@ -186,7 +202,7 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
               throw RequestException.malformed("the parameter 'dry_run' must be true or false");
         };
     RecordKey key = new RecordKey(named.kind().get(), named.id().get());
-    return new RepairRequest(ValueCheck.of(key, options()), digest(query, "replaces"), run);
+    return new RepairRequest(forms().of(key), digest(query, "replaces"), run);
   }
 
   private static Optional<Digest> digest(Query query, String name) {
@@ -231,7 +247,7 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
     send(ctx, ChangeResponse.to(outcome, it -> new ChangeResponse(200, it::writeTo)));
   }
 
-  private static RequestException interrupted() {
+  static RequestException interrupted() {
     Thread.currentThread().interrupt();
     return RequestException.plain(
         500, "this master is stopping, and the outcome is unknown; repeat the request later");
@@ -252,6 +268,6 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
   }
 
   private ElectorView view() {
-    return ElectorView.of(leader.elector().orElseThrow(NotLeadingException::new));
+    return leader.elector().orElseThrow(NotLeadingException::new);
   }
 }

@@ -1,8 +1,6 @@
 package io.registrar.admin.internal.repair;
 
-import io.registrar.Operation;
 import io.registrar.Refusal;
-import io.registrar.RegistryEdit;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.edit.Verbatim;
@@ -20,8 +18,7 @@ import java.util.Optional;
  * @param keys distinct, and never empty
  * @param replaces the sum of the digests of the values that are expected
  */
-record SetAsideMany(List<RecordKey> keys, Digest replaces)
-    implements Operation<Integer>, DraftOperation<Integer> {
+record SetAsideMany(List<RecordKey> keys, Digest replaces) implements DraftOperation<Integer> {
   List<Replacement> plan(Records records) throws Refusal {
     RepairRequest.requireNotOurs(keys.get(0).kind());
     List<Replacement> moves = new ArrayList<>();
@@ -54,11 +51,6 @@ record SetAsideMany(List<RecordKey> keys, Digest replaces)
         named(),
         keys.size() + " in all, with the digest " + replaces);
     return keys.size();
-  }
-
-  @Override
-  public Integer perform(RegistryEdit edit) {
-    throw new IllegalStateException("a repair needs the stored bytes, which only a draft has");
   }
 
   /** As many ids as one entry holds. */

@@ -1,7 +1,6 @@
 package io.registrar.admin.internal.repair;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.registrar.RegistrarOptions;
 import io.registrar.record.Digest;
 import io.registrar.record.Records;
 import io.registrar.spi.Limits;
@@ -27,19 +26,16 @@ record UnreadableOfKind(int count, List<StoredRecord> first, Optional<String> ca
   /** So that the ids fit into a request, even if JSON escapes each character. */
   private static final int MAX_IDS_BYTES = 200 * 1024;
 
-  static UnreadableOfKind among(
-      Records records, String kind, RegistrarOptions options, Limits limits) {
+  static UnreadableOfKind among(Records records, String kind, StoredForms forms, Limits limits) {
     List<StoredRecord> all =
         records
             .stored(kind)
-            .filter(it -> ValueCheck.of(it.key(), options).obstacle(it.value()).isPresent())
+            .filter(it -> forms.of(it.key()).obstacle(it.value()).isPresent())
             .toList();
     return new UnreadableOfKind(
         all.size(),
         fitting(all, limits),
-        all.stream()
-            .findFirst()
-            .flatMap(it -> ValueCheck.of(it.key(), options).obstacle(it.value())));
+        all.stream().findFirst().flatMap(it -> forms.of(it.key()).obstacle(it.value())));
   }
 
   /** A move changes up to three keys: the record's, its new one, and that of a spare copy. */

@@ -1,15 +1,16 @@
 package io.registrar.admin.internal.repair;
 
 import io.registrar.Refusal;
-import io.registrar.RegistrarOptions;
 import io.registrar.internal.Causes;
 import io.registrar.internal.DecodingFailure;
 import io.registrar.internal.edit.SpareCopy;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
+import io.registrar.record.StoredFields;
 import io.registrar.spi.RecordKey;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -17,15 +18,10 @@ import java.util.Optional;
  * key's kind. The messages of this class may quote a value, and go only to administrators.
  *
  * @param type empty if this master has no type for the key's kind
+ * @param isUnconvertible whether a pending migration has failed on the stored value
  */
-record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
-  static ValueCheck of(RecordKey key, RegistrarOptions options) {
-    return new ValueCheck(
-        key,
-        options.types().stream().filter(it -> it.kind().equals(key.kind())).findAny(),
-        options.clock());
-  }
-
+record ValueCheck(
+    RecordKey key, Optional<RecordType<?>> type, Clock clock, boolean isUnconvertible) {
   /** Why a recovery would fail on these bytes; empty if it would not. */
   Optional<String> fault(byte[] value) {
     return type.flatMap(known -> fault(known, value));
@@ -36,12 +32,15 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
    * gives a reason if the master has no type for the record's kind.
    */
   Optional<String> obstacle(byte[] value) {
-    return type.isEmpty() ? Optional.of("this master has no type of that kind") : fault(value);
+    return type.isEmpty()
+        ? Optional.of("this master has no type of that kind")
+        : fault(value)
+            .or(() -> Optional.of("a migration cannot convert it").filter(any -> isUnconvertible));
   }
 
   private <V> Optional<String> fault(RecordType<V> known, byte[] value) {
     try {
-      RecordKey claimed = known.keyOf(known.codec().decode(value.clone()));
+      RecordKey claimed = known.keyOf(StoredFields.read(known, value));
       return claimed.equals(key) ? Optional.empty() : Optional.of("it is the value of " + claimed);
     } catch (RuntimeException e) {
       String what =
@@ -77,6 +76,36 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
 
   private <V> Optional<String> expiry(RecordType<V> known, byte[] value) {
     return SpareCopy.needed(known, known.codec().decode(value.clone()), clock.instant());
+  }
+
+  /** Why a backup's value must not be stored again, in words that quote nothing. */
+  Optional<String> objectionToReturn(byte[] value) {
+    return type.isEmpty()
+        ? Optional.of("the leader has no type of that kind")
+        : objectionToReturn(type.get(), value);
+  }
+
+  private <V> Optional<String> objectionToReturn(RecordType<V> known, byte[] value) {
+    try {
+      V decoded = StoredFields.read(known, value);
+      if (Records.EMPTY.with(known, decoded).valueBytes(key) < 0) {
+        return Optional.of("its value has another id");
+      }
+      // It would go at once, and its operation on expiry would run a second time.
+      return known
+          .expiry()
+          .flatMap(
+              it ->
+                  it.stamp()
+                      .apply(decoded)
+                      .filter(
+                          at ->
+                              Duration.between(at, clock.instant()).compareTo(it.retention()) >= 0))
+          .map(any -> "it is past its retention");
+    } catch (RuntimeException e) {
+      return Optional.of(
+          "the leader cannot read or write its value (" + DecodingFailure.causeOf(e) + ")");
+    }
   }
 
   void requireReadable(byte[] value) throws Refusal {

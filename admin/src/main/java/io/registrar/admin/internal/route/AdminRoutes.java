@@ -7,6 +7,7 @@ import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.metric.AdminMeters;
 import io.registrar.admin.internal.metric.LastHour;
+import io.registrar.admin.internal.repair.PutBackResource;
 import io.registrar.admin.internal.repair.RepairResource;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
@@ -35,9 +36,10 @@ public final class AdminRoutes {
         new MembersResource(storage, leader, settings.access().spelling()),
         new LeaderResource(leader, storage),
         new SnapshotResource(leader, storage),
-        new RegistryResource(source),
+        new RegistryResource(source, leader),
         new RecordsResource(source),
         new RepairResource(settings, leader),
+        new PutBackResource(settings, leader),
         new HistoryResource(source),
         new MigrateResource(leader, extension),
         new UpgradeResource(leader),

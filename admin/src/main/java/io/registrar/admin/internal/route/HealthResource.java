@@ -11,7 +11,6 @@ import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.internal.standing.Trouble;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Registry;
 import java.util.Optional;
 
@@ -52,8 +51,7 @@ record HealthResource(Leader leader) implements Resource {
   /** The probe needs no login, so it gives no detail of the storage. */
   private void inOrder(Context ctx) {
     leader.standby().ifPresent(leader::currentCopy);
-    Optional<Trouble> trouble =
-        leader.elector().flatMap(it -> ElectorView.of(it).standing().trouble());
+    Optional<Trouble> trouble = leader.elector().flatMap(it -> it.standing().trouble());
     if (trouble.isPresent()) {
       boolean voteOnly = trouble.get().kind() == Trouble.Kind.NO_VOTE;
       throw RequestException.plain(

@@ -12,13 +12,13 @@ import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
-import io.registrar.internal.Succession;
 import io.registrar.leader.LeaderElector;
 import io.registrar.operation.NoteDecision;
 import io.registrar.spi.Election;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.MembershipAdmin.Role;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.Succession;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.List;
@@ -106,7 +106,7 @@ record LeaderResource(Leader leader, StorageInfo storageInfo) implements Resourc
 
   private static boolean hasAnother(MembershipAdmin members, Election election) {
     return members.members().stream()
-        .filter(it -> !(election instanceof Succession told && told.wouldRefuse(it.id())))
+        .filter(it -> election.succession().filter(told -> told.wouldRefuse(it.id())).isEmpty())
         .anyMatch(it -> it.role() == Role.VOTER && Succession.votesAndKeepsUp(it));
   }
 }

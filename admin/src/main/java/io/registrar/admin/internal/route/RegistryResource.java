@@ -9,6 +9,8 @@ import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.record.MesosKinds;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.StoredRecord;
@@ -23,9 +25,7 @@ import java.util.stream.Collectors;
  * is stored; one of a kind that this program does not know comes as its id and its bytes in base
  * 64.
  */
-record RegistryResource(ReadSource readSource) implements Resource {
-  private static final Set<String> KNOWN =
-      RegistrarOptions.BUILT_IN.stream().map(RecordType::kind).collect(Collectors.toSet());
+record RegistryResource(ReadSource readSource, Leader leader) implements Resource {
 
   @Override
   public void install(Routes routes) {
@@ -35,10 +35,18 @@ record RegistryResource(ReadSource readSource) implements Resource {
   private void show(Context ctx) throws IOException {
     Query.of(ctx, List.of());
     Registry registry = readSource.registry(ctx);
-    JsonResponses.stream(ctx, json -> write(json, registry));
+    var replaced =
+        MesosKinds.replacedBy(leader.elector().orElseThrow().placement().options().types());
+    Set<String> builtIn =
+        RegistrarOptions.BUILT_IN.stream()
+            .filter(type -> !replaced.contains(type))
+            .map(RecordType::kind)
+            .collect(Collectors.toSet());
+    JsonResponses.stream(ctx, json -> write(json, registry, builtIn));
   }
 
-  private static void write(JsonGenerator json, Registry registry) throws IOException {
+  private static void write(JsonGenerator json, Registry registry, Set<String> builtIn)
+      throws IOException {
     json.writeNumberField("version", registry.version());
     json.writeNumberField("epoch", registry.epoch());
     json.writeStringField("digest", registry.digest().hex());
@@ -55,7 +63,7 @@ record RegistryResource(ReadSource readSource) implements Resource {
         kind = record.key().kind();
         json.writeArrayFieldStart(kind);
       }
-      write(json, record);
+      write(json, record, builtIn);
     }
     if (!kind.isEmpty()) {
       json.writeEndArray();
@@ -63,8 +71,9 @@ record RegistryResource(ReadSource readSource) implements Resource {
     json.writeEndObject();
   }
 
-  private static void write(JsonGenerator json, StoredRecord record) throws IOException {
-    if (KNOWN.contains(record.key().kind())) {
+  private static void write(JsonGenerator json, StoredRecord record, Set<String> builtIn)
+      throws IOException {
+    if (builtIn.contains(record.key().kind())) {
       JsonResponses.writeRaw(json, record.value());
     } else {
       json.writeStartObject();

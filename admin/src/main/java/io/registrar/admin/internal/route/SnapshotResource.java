@@ -5,6 +5,7 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.http.NotLeadingException;
+import io.registrar.admin.internal.http.PrivateKinds;
 import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
@@ -13,6 +14,7 @@ import io.registrar.admin.internal.http.StreamedBody;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.internal.DamageAdvice;
+import io.registrar.internal.header.RegistryHeader;
 import io.registrar.snapshot.SavePacer;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
@@ -49,6 +51,9 @@ record SnapshotResource(Leader leader, StorageInfo storageInfo) implements Resou
 
   private void write(Context ctx, Selection only, OutputStream out) throws IOException {
     try (Snapshot snapshot = snapshot()) {
+      if (!snapshot.header().isEmpty()) {
+        PrivateKinds.of(ctx).admitStored(ctx, RegistryHeader.of(snapshot.header()));
+      }
       if (only.equals(Selection.ALL)) {
         SnapshotFile.write(snapshot, out, pacing(ctx));
       } else {

@@ -14,7 +14,7 @@ import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.internal.LibraryVersion;
 import io.registrar.internal.expiry.Overdue;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.internal.BackupInterval;
@@ -92,13 +92,13 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
         leader.registrar().isPresent()
             ? "leading"
             : leader.standby().isPresent() ? "standby" : "starting");
-    Optional<LeaderElector> elector = leader.elector();
-    Instant since = elector.map(it -> ElectorView.of(it).terms().since()).orElseGet(Instant::now);
+    Optional<ElectorView> elector = leader.elector();
+    Instant since = elector.map(it -> it.terms().since()).orElseGet(Instant::now);
     json.writeStringField("since", since.toString());
     Optional<LeaderHealth> health = elector.map(LeaderElector::health);
     json.writeBooleanField("inOrder", health.filter(LeaderHealth::isInOrder).isPresent());
     if (elector.isPresent()) {
-      ElectorView view = ElectorView.of(elector.get());
+      ElectorView view = elector.get();
       if (view.neverLeads()) {
         json.writeBooleanField("neverLeads", true);
       }
@@ -182,7 +182,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
       return;
     }
     json.writeArrayFieldStart("overdue");
-    for (Overdue some : TopPackage.access().behind(registrar.get()).overdue()) {
+    for (Overdue some : LeadingRegistrar.of(registrar.get()).overdue()) {
       json.writeStartObject();
       json.writeStringField("kind", some.kind());
       json.writeStringField("reason", some.why().name().toLowerCase(Locale.ROOT));

@@ -36,19 +36,18 @@ public final class Destination implements StorageSource, StorageLocation.Source 
   private volatile Sharing sharing = Sharing.UNKNOWN;
 
   /**
-   * @param source where the registry is now, if that is known
+   * @param former the registry's name until now
    * @param options the texts that the location was read from
    * @param check throws {@link IllegalArgumentException} if this master cannot use the storage
    */
   public Destination(
       StorageLocation location,
-      Optional<StorageLocation> source,
+      RegistryName former,
       Map<String, String> options,
       RegistrarOptions registrar,
       Consumer<Storage> check) {
     this.location = location;
-    this.name =
-        new TargetName(source.map(it -> it.settings().registry()), location.settings().registry());
+    this.name = new TargetName(Optional.of(former), location.settings().registry());
     this.options = options;
     this.registrar = registrar;
     this.check = check;

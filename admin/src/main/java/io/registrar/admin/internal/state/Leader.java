@@ -7,6 +7,7 @@ import io.registrar.admin.internal.config.RetentionFlags;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.record.Migrator;
 import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.UnavailableException;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Leader implements AutoCloseable {
   private final RetentionFlags retention;
   private final Optional<AccessHistory> access;
-  private volatile Optional<LeaderElector> elector = Optional.empty();
+  private volatile Optional<ElectorView> elector = Optional.empty();
   private volatile Optional<URI> address = Optional.empty();
   private final AtomicReference<@Nullable Registrar> serving = new AtomicReference<>();
   private volatile boolean led;
@@ -41,12 +42,9 @@ public final class Leader implements AutoCloseable {
   }
 
   /** Sets the elector, and the address at which operators reach this master. */
-  public synchronized void attach(LeaderElector running, URI advertised) {
+  public synchronized void attach(ElectorView running, URI advertised) {
     address = Optional.of(advertised);
-    ownPort =
-        !advertised
-            .toString()
-            .equals(ElectorView.of(running).placement().options().master().address());
+    ownPort = !advertised.toString().equals(running.placement().options().master().address());
     if (!closed) {
       leave = OpenPorts.of(running).add(advertised, retention);
     }
@@ -82,9 +80,8 @@ public final class Leader implements AutoCloseable {
   }
 
   /** The elector, if this master is a standby. */
-  public Optional<LeaderElector> standby() {
-    return elector.filter(
-        it -> (led || !ElectorView.of(it).terms().isStarting()) && registrar().isEmpty());
+  public Optional<ElectorView> standby() {
+    return elector.filter(it -> (led || !it.terms().isStarting()) && registrar().isEmpty());
   }
 
   /**
@@ -94,7 +91,7 @@ public final class Leader implements AutoCloseable {
    */
   public Optional<URI> another() throws UnavailableException {
     // With a registrar, this master is about to lead.
-    LeaderElector standby = standby().filter(it -> it.registrar().isEmpty()).orElse(null);
+    ElectorView standby = standby().filter(it -> it.registrar().isEmpty()).orElse(null);
     Candidate found = standby == null ? null : standby.leader().orElse(null);
     if (standby == null || found == null) {
       return Optional.empty();
@@ -111,7 +108,7 @@ public final class Leader implements AutoCloseable {
     throw new UnavailableException("the leader's address '" + url + "' is not a valid URL");
   }
 
-  private String addressOf(Candidate found, LeaderElector standby) throws UnavailableException {
+  private String addressOf(Candidate found, ElectorView standby) throws UnavailableException {
     Optional<String> recorded =
         OpenPorts.of(standby).isRecorded() ? recordedAddress(found, standby) : Optional.empty();
     if (recorded.isEmpty() && ownPort) {
@@ -123,8 +120,8 @@ public final class Leader implements AutoCloseable {
     return recorded.orElse(found.address());
   }
 
-  private Optional<String> recordedAddress(Candidate found, LeaderElector standby) {
-    ElectorView view = ElectorView.of(standby);
+  private Optional<String> recordedAddress(Candidate found, ElectorView standby) {
+    ElectorView view = standby;
     return currentCopy(standby)
         .flatMap(copy -> AdminAddress.of(found, copy.registry().records()))
         .or(
@@ -133,8 +130,8 @@ public final class Leader implements AutoCloseable {
   }
 
   /** The copy, refreshed if that takes under a second: status and probes must not hang. */
-  public Optional<RegistryCopy> currentCopy(LeaderElector standby) {
-    ElectorView.of(standby).copy().refresh(Duration.ofSeconds(1));
+  public Optional<RegistryCopy> currentCopy(ElectorView standby) {
+    standby.localCopy().refresh(Duration.ofSeconds(1));
     return standby.lastCopy();
   }
 
@@ -143,13 +140,18 @@ public final class Leader implements AutoCloseable {
     return elector.flatMap(LeaderElector::lastCopy).map(RegistryCopy::registry);
   }
 
+  /** Has no migrations before the storage was first opened, when there are no records either. */
+  public Migrator migrator() {
+    return elector.map(it -> it.localCopy().latest().migrator()).orElse(Migrator.NONE);
+  }
+
   /** The advertised address; empty before startup. */
   public Optional<URI> address() {
     return address;
   }
 
   /** The elector; empty before startup. */
-  public Optional<LeaderElector> elector() {
+  public Optional<ElectorView> elector() {
     return elector;
   }
 

@@ -2,7 +2,6 @@ package io.registrar.admin.internal.state;
 
 import io.registrar.Registrar;
 import io.registrar.admin.internal.config.RetentionFlags;
-import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.BackupInterval;
 import io.registrar.leader.internal.ElectorView;
 import java.net.URI;
@@ -16,8 +15,7 @@ import java.util.Optional;
  * Thread-safe.
  */
 final class OpenPorts {
-  private final LeaderElector elector;
-  private final ElectorView view;
+  private final ElectorView elector;
   private final List<Port> ports = new ArrayList<>();
   private final Retention retention = new Retention();
   private volatile Optional<URI> newest = Optional.empty();
@@ -26,13 +24,12 @@ final class OpenPorts {
 
   private record Port(URI address, Retention.Wanted wanted) {}
 
-  private OpenPorts(LeaderElector elector) {
+  private OpenPorts(ElectorView elector) {
     this.elector = elector;
-    this.view = ElectorView.of(elector);
   }
 
-  static OpenPorts of(LeaderElector elector) {
-    return ElectorView.of(elector).shared(OpenPorts.class, () -> new OpenPorts(elector));
+  static OpenPorts of(ElectorView elector) {
+    return elector.shared(OpenPorts.class, () -> new OpenPorts(elector));
   }
 
   /** Adds a port until the result is run. */
@@ -40,12 +37,12 @@ final class OpenPorts {
     Port port = new Port(address, Retention.Wanted.by(flags));
     ports.forEach(other -> port.wanted().warnOfOverlap(other.wanted(), other.address()));
     ports.add(port);
-    recorded |= !address.toString().equals(view.placement().options().master().address());
+    recorded |= !address.toString().equals(elector.placement().options().master().address());
     if (following) {
       update();
     } else {
       following = true;
-      view.follow(this::update);
+      elector.follow(this::update);
     }
     return () -> remove(port);
   }
@@ -61,14 +58,14 @@ final class OpenPorts {
   }
 
   private String shown() {
-    return newest.map(URI::toString).orElse(view.placement().options().master().address());
+    return newest.map(URI::toString).orElse(elector.placement().options().master().address());
   }
 
   private synchronized void update() {
     String before = shown();
     newest = ports.stream().map(Port::address).reduce((older, newer) -> newer);
-    if (!shown().equals(before) && !view.closing().isDone()) {
-      view.showAs(shown());
+    if (!shown().equals(before) && !elector.closing().isDone()) {
+      elector.showAs(shown());
     }
     List<Retention.Wanted> wanted = ports.stream().map(Port::wanted).toList();
     wanted.stream()

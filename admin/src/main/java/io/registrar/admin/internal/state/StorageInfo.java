@@ -42,12 +42,12 @@ public record StorageInfo(Leader leader) {
 
   /** The membership API; empty if the storage has none, or is not open yet. */
   public Optional<MembershipAdmin> members() {
-    return storage().map(open -> open instanceof MembershipAdmin members ? members : null);
+    return storage().flatMap(Storage::membershipAdmin);
   }
 
   /** What an operator must do, if the storage's members have lost too many disks to elect. */
   public Optional<String> lostDisks() {
-    return storage().filter(MembershipAdmin.class::isInstance).stream()
+    return storage().filter(open -> open.membershipAdmin().isPresent()).stream()
         .flatMap(open -> open.warnings().stream())
         .filter(LostDisks::isWarning)
         .findFirst();
@@ -55,7 +55,7 @@ public record StorageInfo(Leader leader) {
 
   /** The storage; empty if it is not open yet. */
   public Optional<Storage> storage() {
-    return leader.elector().map(ElectorView::of).flatMap(ElectorView::lastStorage);
+    return leader.elector().flatMap(ElectorView::lastStorage);
   }
 
   /** Empty while the storage is empty or out of reach. */
@@ -74,8 +74,8 @@ public record StorageInfo(Leader leader) {
   }
 
   private static Snapshot head(Storage storage) throws StorageException {
-    return storage instanceof HeadLookup lookup
-        ? new WithoutRecords(lookup.readHead(HEAD_TIMEOUT))
+    return storage.headLookup().isPresent()
+        ? new WithoutRecords(storage.headLookup().orElseThrow().readHead(HEAD_TIMEOUT))
         : storage.read(HEAD_TIMEOUT);
   }
 
@@ -94,6 +94,6 @@ public record StorageInfo(Leader leader) {
   }
 
   private Optional<Placement> placement() {
-    return leader.elector().map(ElectorView::of).map(ElectorView::placement);
+    return leader.elector().map(ElectorView::placement);
   }
 }

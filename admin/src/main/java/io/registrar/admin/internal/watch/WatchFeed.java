@@ -3,7 +3,6 @@ package io.registrar.admin.internal.watch;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.internal.follow.LocalCopy;
-import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.Resumption;
 import io.registrar.record.Digest;
@@ -95,10 +94,10 @@ public final class WatchFeed implements AutoCloseable {
   }
 
   private LocalCopy copy() {
-    return ElectorView.of(elector()).copy();
+    return elector().localCopy();
   }
 
-  private LeaderElector elector() {
+  private ElectorView elector() {
     return leader
         .elector()
         .orElseThrow(() -> RequestException.plain(503, "this master is starting; try again"));

@@ -3,10 +3,10 @@ package io.registrar.admin.internal.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.admin.internal.config.AccessFlags;
-import io.registrar.admin.internal.config.OptionTexts;
 import io.registrar.internal.Role;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
+import io.registrar.spi.internal.OptionTexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

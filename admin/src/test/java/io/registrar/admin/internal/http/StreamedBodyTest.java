@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
-import io.registrar.admin.internal.access.Authorizer;
+import io.registrar.admin.internal.access.AccessRules;
+import io.registrar.record.Migrator;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Socket;
@@ -28,7 +29,9 @@ class StreamedBodyTest {
   private static final Javalin SERVER =
       Javalin.create(
               config -> {
-                config.appData(PrivateKinds.KEY, new PrivateKinds(Set.of(), new Authorizer(null)));
+                config.appData(
+                    PrivateKinds.KEY,
+                    new PrivateKinds(Set.of(), AccessRules.OPEN, () -> Migrator.NONE));
                 config.routes.get("/{end}/{count}", StreamedBodyTest::answer);
                 ErrorMapper.install(config.routes);
               })

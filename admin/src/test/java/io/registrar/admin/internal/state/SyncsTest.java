@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,7 +101,7 @@ class SyncsTest {
     try (Storage filled = memory.open()) {
       new Destination(
               new StorageLocation(provider, settings),
-              Optional.empty(),
+              RegistryName.DEFAULT,
               Map.of(),
               options,
               any -> {})

@@ -1,6 +1,7 @@
 package io.registrar.leveldb.internal.javaengine;
 
 import io.registrar.internal.Causes;
+import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,22 +15,26 @@ import java.nio.channels.WritableByteChannel;
 /**
  * A file of the Java port, whose failures name it. Those of a log or a manifest are unchecked: the
  * port answers an {@code IOException} by skipping the rest of a log, or by deleting tables that the
- * manifest may name already. It supports only the calls that the port makes.
+ * manifest may name already. Each subclass supports only the calls that the port makes on it.
+ *
+ * <p>They read and write through {@code java.io}. An interrupt of any caller would close a real
+ * channel for all threads, and a real channel copies a large value into direct memory, of which a
+ * container may have little.
  */
-final class JavaEngineChannel extends FileChannel {
-  private final FileChannel plain;
-  private final File file;
+abstract class JavaEngineChannel extends FileChannel {
+  final File file;
+  private final Closeable plain;
 
-  private interface Call {
+  interface Call {
     long run() throws IOException;
   }
 
-  JavaEngineChannel(FileChannel plain, File file) {
-    this.plain = plain;
+  JavaEngineChannel(File file, Closeable plain) {
     this.file = file;
+    this.plain = plain;
   }
 
-  private long call(Call call) throws IOException {
+  final long call(Call call) throws IOException {
     try {
       return call.run();
     } catch (IOException e) {
@@ -41,18 +46,27 @@ final class JavaEngineChannel extends FileChannel {
     }
   }
 
-  private IOException named(IOException e) {
+  final IOException named(IOException e) {
     return new IOException(file + ": " + Causes.message(e), e);
   }
 
   @Override
-  public int read(ByteBuffer into) throws IOException {
-    return (int) call(() -> plain.read(into));
+  protected final void implCloseChannel() throws IOException {
+    try {
+      plain.close();
+    } catch (IOException e) {
+      throw named(e);
+    }
   }
 
   @Override
-  public int read(ByteBuffer into, long at) throws IOException {
-    return (int) call(() -> plain.read(into, at));
+  public int read(ByteBuffer into) throws IOException {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public int read(ByteBuffer into, long at) {
+    throw new UnsupportedOperationException();
   }
 
   @Override
@@ -62,23 +76,12 @@ final class JavaEngineChannel extends FileChannel {
 
   @Override
   public int write(ByteBuffer from) throws IOException {
-    int total = from.remaining();
-    while (from.hasRemaining()) {
-      call(() -> plain.write(from));
-    }
-    return total;
+    throw new UnsupportedOperationException();
   }
 
-  /** Writes all of it, because the port does not expect a short write. */
   @Override
   public long write(ByteBuffer[] from, int first, int count) throws IOException {
-    long total = 0;
-    for (int i = first; i < first + count; i++) {
-      while (from[i].hasRemaining()) {
-        total += call(() -> plain.write(from, first, count));
-      }
-    }
-    return total;
+    throw new UnsupportedOperationException();
   }
 
   @Override
@@ -88,20 +91,12 @@ final class JavaEngineChannel extends FileChannel {
 
   @Override
   public void force(boolean metadata) throws IOException {
-    try {
-      plain.force(metadata);
-    } catch (IOException e) {
-      IOException named = named(e);
-      if (metadata) {
-        throw named; // the port is closing the file, and that must go on
-      }
-      throw new UncheckedIOException(named.getMessage(), named);
-    }
+    throw new UnsupportedOperationException();
   }
 
   @Override
-  public long position() throws IOException {
-    return call(plain::position);
+  public long position() {
+    throw new UnsupportedOperationException();
   }
 
   @Override
@@ -110,17 +105,8 @@ final class JavaEngineChannel extends FileChannel {
   }
 
   @Override
-  public long size() throws IOException {
-    return call(plain::size);
-  }
-
-  @Override
-  protected void implCloseChannel() throws IOException {
-    try {
-      plain.close();
-    } catch (IOException e) {
-      throw named(e);
-    }
+  public long size() {
+    throw new UnsupportedOperationException();
   }
 
   @Override

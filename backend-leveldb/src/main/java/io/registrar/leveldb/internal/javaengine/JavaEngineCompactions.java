@@ -1,7 +1,9 @@
 package io.registrar.leveldb.internal.javaengine;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.registrar.internal.Daemons;
 import java.io.Closeable;
+import java.io.File;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -31,6 +33,7 @@ public final class JavaEngineCompactions {
   private volatile @Nullable Supplier<Optional<RuntimeException>> failure;
 
   private volatile boolean closing;
+  private volatile Optional<File> damaged = Optional.empty();
 
   /** Submits the compaction that was kept back. The port schedules one at a time. */
   @GuardedBy("this")
@@ -42,9 +45,23 @@ public final class JavaEngineCompactions {
 
   JavaEngineCompactions() {}
 
-  /** Replaces the method of {@code Executors}. */
-  public static ExecutorService newSingleThreadExecutor(ThreadFactory threads) {
-    return JavaEngineOpening.current().compactions().executor(threads);
+  /** Those of the database that this thread is opening. */
+  public static JavaEngineCompactions ofThisOpening() {
+    return JavaEngineOpening.current().compactions();
+  }
+
+  /** Replaces the method of {@code Executors}. The port's own thread would keep the JVM alive. */
+  public static ExecutorService newSingleThreadExecutor(ThreadFactory ofPort) {
+    return ofThisOpening().executor(Daemons.named("leveldb-compaction"));
+  }
+
+  void noteDamage(File table) {
+    damaged = Optional.of(table);
+  }
+
+  /** A table that was found to have other bytes than were written. */
+  public Optional<File> damagedTable() {
+    return damaged;
   }
 
   ExecutorService executor(ThreadFactory threads) {
@@ -121,7 +138,7 @@ public final class JavaEngineCompactions {
 
   /** Replaces {@code ReentrantLock}, and is its only condition. */
   public static final class PortLock implements Progress {
-    private final JavaEngineCompactions of = JavaEngineOpening.current().compactions();
+    private final JavaEngineCompactions of = ofThisOpening();
 
     public void lock() {
       of.lock.lock();

@@ -2,6 +2,7 @@ package io.registrar.leveldb.internal.javaengine;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.iq80.leveldb.Options;
 import org.iq80.leveldb.Snapshot;
@@ -41,16 +42,46 @@ final class JavaEngineDatabase extends DbImpl {
     if (earlier != null) {
       throw earlier;
     }
+    boolean interrupted = false;
     try {
-      return super.writeInternal(updates, options);
-    } catch (RuntimeException e) {
-      failedWrite = e;
-      throw e;
+      while (true) {
+        try {
+          return super.writeInternal(updates, options);
+        } catch (RuntimeException e) {
+          if (!(e.getCause() instanceof InterruptedException)) {
+            failedWrite = e;
+            throw e;
+          }
+          interrupted |= Thread.interrupted(); // in the port's pause, before it writes anything
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
+  }
+
+  /** Knows only {@link JavaEngineLoader#DAMAGED_TABLE}. */
+  @Override
+  public @Nullable String getProperty(String name) {
+    return compactions
+        .damagedTable()
+        .filter(any -> name.equals(JavaEngineLoader.DAMAGED_TABLE))
+        .map(File::getName)
+        .orElse(null);
   }
 
   @Override
   public void close() {
+    try {
+      JavaEngineThread.call(this::finishAndClose);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean finishAndClose() {
     try {
       suspendCompactions();
       resumeCompactions();
@@ -59,5 +90,6 @@ final class JavaEngineDatabase extends DbImpl {
     }
     compactions.closeFollows();
     super.close();
+    return true;
   }
 }

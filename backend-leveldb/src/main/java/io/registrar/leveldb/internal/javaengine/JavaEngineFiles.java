@@ -1,5 +1,6 @@
 package io.registrar.leveldb.internal.javaengine;
 
+import io.registrar.disk.internal.FileErrors;
 import io.registrar.disk.internal.Presence;
 import java.io.Closeable;
 import java.io.File;
@@ -9,6 +10,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +66,7 @@ final class JavaEngineFiles {
     return file;
   }
 
-  /** A table, log or manifest that the port reads. */
+  /** A log or manifest that the port reads. */
   public static final class Input extends FileInputStream {
     private final File file;
 
@@ -76,24 +78,43 @@ final class JavaEngineFiles {
 
     @Override
     public FileChannel getChannel() {
-      return new JavaEngineChannel(super.getChannel(), file);
+      return new JavaEngineChannel(file, this) {
+        @Override
+        public int read(ByteBuffer into) throws IOException {
+          int at = into.arrayOffset() + into.position();
+          int bytes = (int) call(() -> Input.this.read(into.array(), at, into.remaining()));
+          into.position(into.position() + Math.max(0, bytes));
+          return bytes;
+        }
+      };
     }
   }
 
   /** A table, log or manifest that the port writes. */
   public static final class Output extends FileOutputStream {
-    private final File file;
+    private final FileChannel channel;
 
     public Output(File file) throws FileNotFoundException {
       super(unlessFoundingAgain(file));
-      this.file = file;
-      JavaEngineOpening.note(this);
-      Optional.ofNullable(CREATED.get()).ifPresent(files -> files.add(this));
+      try {
+        if (file.getName().endsWith(".log")) {
+          super.close();
+          JavaEngineLog log = new JavaEngineLog(file);
+          channel = new JavaEngineOutput(file, log, log::force);
+        } else { // only the engine's own threads sync it, which nobody interrupts
+          channel = new JavaEngineOutput(file, this, super.getChannel()::force);
+        }
+      } catch (IOException e) {
+        JavaEngineFiles.close(List.of(this), e);
+        throw new UncheckedIOException(FileErrors.named(file.toPath(), e));
+      }
+      JavaEngineOpening.note(channel);
+      Optional.ofNullable(CREATED.get()).ifPresent(files -> files.add(channel));
     }
 
     @Override
     public FileChannel getChannel() {
-      return new JavaEngineChannel(super.getChannel(), file);
+      return channel;
     }
   }
 

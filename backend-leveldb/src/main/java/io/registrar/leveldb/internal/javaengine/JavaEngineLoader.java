@@ -1,5 +1,7 @@
 package io.registrar.leveldb.internal.javaengine;
 
+import com.google.common.base.Preconditions;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -10,9 +12,12 @@ import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
+import org.jspecify.annotations.Nullable;
 
 /**
  * [Internal] Loads a private copy of LevelDB's Java port, in which the classes of this package
@@ -24,6 +29,9 @@ import org.iq80.leveldb.Options;
  * @hidden
  */
 public final class JavaEngineLoader extends ClassLoader {
+  /** A property of a database: the name of a table whose bytes have changed, or null. */
+  public static final String DAMAGED_TABLE = "registrar.damaged-table";
+
   private static final String PORT = "org.iq80.leveldb.";
   private static final String ORIGINAL = "org/iq80/leveldb/impl/Filename";
   private static final String REPLACEMENT = pathOf(JavaEngineFileNames.class);
@@ -37,6 +45,8 @@ public final class JavaEngineLoader extends ClassLoader {
           MAPS_FILES,
           ORIGINAL,
           REPLACEMENT,
+          "org/iq80/leveldb/util/PureJavaCrc32C",
+          pathOf(JavaEngineChecksum.class),
           "java/io/FileInputStream",
           pathOf(JavaEngineFiles.Input.class),
           "java/io/FileOutputStream",
@@ -44,8 +54,11 @@ public final class JavaEngineLoader extends ClassLoader {
           "java/io/RandomAccessFile",
           pathOf(JavaEngineFiles.Lockable.class));
 
-  /** What is replaced in one class only, also as the type of its fields. */
-  private static final Map<String, Map<String, String>> REPLACEMENTS_IN =
+  /**
+   * What is replaced in one class only, also as the type of its fields. Not static, so that each
+   * attempt to load a missing port says what is missing.
+   */
+  private final Map<String, Map<String, String>> replacementsByClass =
       Map.of(
           "org/iq80/leveldb/impl/DbImpl",
           Map.of(
@@ -57,58 +70,69 @@ public final class JavaEngineLoader extends ClassLoader {
               pathOf(JavaEngineCompactions.Progress.class),
               "org/iq80/leveldb/impl/TableCache",
               pathOf(JavaEngineTables.class)),
+          // Its buffer for compressed blocks is never used, and direct memory may be scarce.
+          "org/iq80/leveldb/table/Table",
+          Map.of("allocateDirect", "allocate"),
           "org/iq80/leveldb/impl/VersionSet",
           Map.of("java/util/concurrent/atomic/AtomicLong", pathOf(JavaEngineNumbers.class)));
+
+  private final List<String> linkedToPort =
+      Stream.of(
+              JavaEngineDatabase.class,
+              JavaEngineTable.class,
+              JavaEngineTables.class,
+              JavaEngineFileNames.class)
+          .map(Class::getName)
+          .toList();
 
   static {
     registerAsParallelCapable();
   }
 
-  /** Loaded with the first store that the port opens. */
-  private static final class Loaded {
-    static final Constructor<?> DATABASE = database();
-
-    private static Constructor<?> database() {
-      try {
-        Constructor<?> constructor =
-            new JavaEngineLoader()
-                .loadClass(JavaEngineDatabase.class.getName())
-                .getDeclaredConstructor(Options.class, File.class, JavaEngineCompactions.class);
-        constructor.setAccessible(true);
-        return constructor;
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException("the classes of LevelDB's Java port are incompatible", e);
-      }
-    }
-  }
+  /** Null until the port has been loaded. */
+  @GuardedBy("JavaEngineLoader.class")
+  private static @Nullable Constructor<?> database;
 
   private JavaEngineLoader() {
     super("leveldb-port", JavaEngineLoader.class.getClassLoader());
   }
 
+  /**
+   * Loads the port, unless that was done. Touches no file of a store.
+   *
+   * @throws ReflectiveOperationException or a {@link LinkageError}, if the port or Guava is missing
+   *     or too old
+   * @throws SecurityException if a security manager forbids it
+   */
+  public static synchronized Constructor<?> load() throws ReflectiveOperationException {
+    if (database == null) {
+      // The JVM would miss it only in the middle of an opening. It came with Guava 20.
+      Preconditions.class.getMethod("checkArgument", boolean.class, String.class, Object.class);
+      // Read once, when the port's classes are loaded. Through a mapped file, a full disk is an
+      // InternalError at some later access instead of an IOException.
+      System.setProperty(MAPS_FILES, "false");
+      Constructor<?> constructor =
+          new JavaEngineLoader()
+              .loadClass(JavaEngineDatabase.class.getName())
+              .getDeclaredConstructor(Options.class, File.class, JavaEngineCompactions.class);
+      constructor.setAccessible(true);
+      database = constructor;
+    }
+    return database;
+  }
+
   /** Opens or creates a database; fails as the port does. */
   public static DB open(Options options, File directory) throws IOException {
-    // Read once, when the port's classes are loaded. Through a mapped file, a full disk is an
-    // InternalError at some later access instead of an IOException.
-    System.setProperty(MAPS_FILES, "false");
-    return JavaEngineOpening.openOrRelease(directory, it -> construct(options, directory, it));
+    return JavaEngineThread.call(
+        () -> JavaEngineOpening.openOrRelease(directory, it -> construct(options, directory, it)));
   }
 
   private static DB construct(Options options, File directory, JavaEngineCompactions compactions)
       throws IOException {
     try {
-      return (DB) Loaded.DATABASE.newInstance(options, directory, compactions);
+      return (DB) load().newInstance(options, directory, compactions);
     } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof IOException failure) {
-        throw failure;
-      }
-      if (e.getCause() instanceof RuntimeException failure) {
-        throw failure;
-      }
-      if (e.getCause() instanceof Error failure) {
-        throw failure;
-      }
-      throw new IllegalStateException(e);
+      throw JavaEngineThread.rethrown(e);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("the classes of LevelDB's Java port are incompatible", e);
     }
@@ -126,19 +150,16 @@ public final class JavaEngineLoader extends ClassLoader {
   }
 
   /** The interfaces in the top-level package are shared with the parent loader. */
-  private static boolean isPortClass(String name) {
+  private boolean isPortClass(String name) {
     return name.startsWith(PORT) && name.indexOf('.', PORT.length()) > 0
-        || name.equals(JavaEngineDatabase.class.getName())
-        || name.equals(JavaEngineTables.class.getName())
-        || name.equals(JavaEngineFileNames.class.getName());
+        || linkedToPort.contains(name);
   }
 
   private Class<?> define(String name) throws ClassNotFoundException {
     String path = name.replace('.', '/');
     try (InputStream found = getResourceAsStream(path + ".class")) {
       if (found == null) {
-        throw new ClassNotFoundException(
-            name + " cannot be read as a resource; set the option leveldb_engine to native");
+        throw new ClassNotFoundException(name + " is missing, or cannot be read as a resource");
       }
       byte[] code = found.readAllBytes();
       boolean names = path.equals(REPLACEMENT) || path.startsWith(ORIGINAL);
@@ -153,9 +174,9 @@ public final class JavaEngineLoader extends ClassLoader {
     return type.getName().replace('.', '/');
   }
 
-  private static Map<String, String> replacementsIn(String path) {
+  private Map<String, String> replacementsIn(String path) {
     Map<String, String> all = new HashMap<>(REPLACEMENTS);
-    REPLACEMENTS_IN
+    replacementsByClass
         .getOrDefault(path, Map.of())
         .forEach(
             (from, to) -> {

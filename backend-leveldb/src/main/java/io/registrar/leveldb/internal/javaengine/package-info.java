@@ -15,7 +15,9 @@
  *       locale ({@code JavaEngineFileNames});
  *   <li>founds a new store over one whose {@code CURRENT} it cannot examine, and leaves files open
  *       after a failure ({@code JavaEngineFiles});
- *   <li>takes a table whose size it cannot read for an empty one ({@code JavaEngineTables});
+ *   <li>takes a table whose size it cannot read for an empty one, and keeps deleted tables open
+ *       ({@code JavaEngineTables});
+ *   <li>verifies no checksum of a table ({@code JavaEngineTable});
  *   <li>reuses the number of a log that the manifest does not know yet ({@code JavaEngineNumbers}).
  * </ul>
  *

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +47,7 @@ class JavaEngineFailureTest {
   @Test
   void aFailedManifestEndsAllWritesAndCompactions() throws Exception {
     try (DB database = open()) {
-      ((Closeable) field(database, "versions", "descriptorLog", "fileChannel", "plain")).close();
+      ((Closeable) field(database, "versions", "descriptorLog", "fileChannel", "out")).close();
       Throwable failure = writeUntilRefused(database);
       assertThat(Causes.find(failure, UncheckedIOException.class).orElseThrow())
           .hasMessageContaining("MANIFEST-");
@@ -79,7 +78,7 @@ class JavaEngineFailureTest {
     executor.submit(() -> output.complete(new JavaEngineFiles.Output(table).getChannel())).get();
     executor.shutdown();
     assertThat(executor.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
-    assertThatThrownBy(() -> output.get().size()).hasCauseInstanceOf(ClosedChannelException.class);
+    assertThat(output.get().isOpen()).isFalse();
   }
 
   @Test
@@ -115,11 +114,15 @@ class JavaEngineFailureTest {
       assertThat(field(database, "tableCache").getClass().getName())
           .isEqualTo(JavaEngineTables.class.getName());
     }
-    var tables = new JavaEngineTables(directory.toFile(), 1, new BytewiseComparator(), true);
     InternalKey any = new InternalKey(Slices.allocate(1), 1, ValueType.VALUE);
-    assertThatThrownBy(() -> tables.newIterator(new FileMetaData(5, 0, any, any)))
+    JavaEngineOpening.Construction showsAnEmptyTable =
+        compactions -> {
+          new JavaEngineTables(directory.toFile(), 1, new BytewiseComparator(), true)
+              .newIterator(new FileMetaData(5, 0, any, any));
+          return open();
+        };
+    assertThatThrownBy(() -> JavaEngineOpening.openOrRelease(directory.toFile(), showsAnEmptyTable))
         .hasMessageContaining("000005.sst: its size could not be read");
-    tables.close();
   }
 
   private DB open() throws IOException {

@@ -11,28 +11,24 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.admin.AdminServer;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderEnd;
+import io.registrar.leader.RegistrarFlags;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * The program: {@code FlagServer PORT STORAGE WORK_DIR [OPTION=VALUE...]}. {@code PUT /NAME} with a
- * value sets a flag, {@code GET /} shows all, and pushes changes to a client that accepts
+ * The program: {@code FlagServer --port=PORT --registry=NAME --work_dir=PATH}. {@code PUT /NAME}
+ * with a value sets a flag, {@code GET /} shows all, and pushes changes to a client that accepts
  * server-sent events. Start several on one storage, and one of them leads: the others show what
- * they know, and send changes on to it. Options that begin with {@code admin.} are for the admin
- * port.
+ * they know, and send changes on to it.
  */
 public final class FlagServer {
   private static final int OK = 200;
@@ -55,33 +51,24 @@ public final class FlagServer {
     Thread.setDefaultUncaughtExceptionHandler(FlagServer::haltIfOutOfMemory);
     // Clients must leave file descriptors for the storage.
     System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "200");
-    int port = Integer.parseInt(given[0]);
-    String storage = given[1];
-    Path workDir = Path.of(given[2]);
+    RegistrarFlags flags = RegistrarFlags.parse(given, "port");
+    int port = flags.get("port", Integer::parseInt);
     InetSocketAddress here = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     HttpServer http = HttpServer.create(here, 0);
-    Map<String, String> settings = new HashMap<>();
-    Map<String, String> admin = new HashMap<>(Map.of("port", "0"));
-    for (String option : List.of(given).subList(3, given.length)) {
-      String[] parts = option.replaceFirst("^admin[.]", "").split("=", 2);
-      (option.startsWith("admin.") ? admin : settings).put(parts[0], parts[1]);
-    }
-
     String address = "http://127.0.0.1:" + here.getPort();
     LeaderElector elector =
-        LeaderElector.on(storage, workDir, settings)
+        flags
+            .elector()
             .types(Flag.TYPE)
             .address(address)
             .listener(registrar -> System.out.println("leads at " + address))
             .start();
-    Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
-    System.out.println("admin port at " + AdminServer.start(elector, admin).address());
+    AdminServer admin = AdminServer.start(elector, flags.admin(), OptionSpelling.ADMIN_FLAGS);
+    System.out.println("admin port at " + admin.address());
     http.setExecutor(Executors.newCachedThreadPool()); // each event stream keeps a thread
     http.createContext("/", new FlagServer(elector)::answer);
     http.start();
-    LeaderEnd end = elector.ended().join();
-    System.err.println("it stops: " + end.explanation());
-    System.exit(end.next() == LeaderEnd.Next.NOTHING ? 0 : 1);
+    System.exit(elector.awaitExit());
   }
 
   private static void haltIfOutOfMemory(Thread thread, Throwable fault) {

@@ -47,11 +47,16 @@ class FlagServerTest {
   void leaderAndStandbyTakeWritesAndPushThem() throws Exception {
     List<Integer> ports = List.of(FreePorts.next(), FreePorts.next());
     String members =
-        "log_members=1@127.0.0.1:" + FreePorts.next() + ",2@127.0.0.1:" + FreePorts.next();
+        "--log_members=1@127.0.0.1:" + FreePorts.next() + ",2@127.0.0.1:" + FreePorts.next();
     for (int id = 1; id <= 2; id++) {
       String work = directory.resolve("master-" + id).toString();
       String[] given = {
-        ports.get(id - 1).toString(), "replicated_log", work, members, "log_replica_id=" + id
+        "--port=" + ports.get(id - 1),
+        "--admin_port=0",
+        "--registry=replicated_log",
+        "--work_dir=" + work,
+        members,
+        "--log_replica_id=" + id
       };
       servers.add(ChildJvm.start(FlagServer.class, Duration.ofMinutes(2), given));
     }

@@ -31,6 +31,7 @@ import io.registrar.testing.TestRegistrar;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -191,7 +192,10 @@ class PatternsTest {
     String user = "ann";
     String idempotencyKey = "request-1";
     String body = "x";
-    String fingerprint = RequestKey.fingerprintOf(body);
+    String method = "POST";
+    String path = "/log";
+    String query = null;
+    String fingerprint = RequestKey.fingerprintOf(Arrays.asList(method, path, query, body));
     Operation<String> request =
         RequestKey.of(user, idempotencyKey, fingerprint).once(String.class, append);
     RegistrarOptions options = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build();

@@ -6,7 +6,9 @@ import io.registrar.RegistrarException;
 import io.registrar.RequestKey;
 import io.registrar.leader.LeaderElector;
 import io.registrar.spi.UnavailableException;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -45,6 +47,7 @@ class JobController {
   Job submit(
       @RequestHeader("Idempotency-Key") String key,
       @RequestBody Submission submission,
+      HttpServletRequest http,
       Registrar registrar)
       throws Refusal, RegistrarException, InterruptedException {
     String command = submission.command();
@@ -53,10 +56,13 @@ class JobController {
     }
     Job job = new Job(UUID.randomUUID().toString(), command, Optional.empty());
     String scope = "everybody"; // with logins: the user's name
-    // A new program gives fingerprintOf to "of". This one's first version gave the command, and
+    String fingerprint =
+        RequestKey.fingerprintOf(
+            Arrays.asList(
+                http.getMethod(), http.getRequestURI(), http.getQueryString(), submission));
+    // A new program gives the fingerprint to "of". This one's last version gave the command, and
     // knows no other, so the two change places only once that version cannot lead again.
-    RequestKey request =
-        RequestKey.of(scope, key, command).alsoAccepting(RequestKey.fingerprintOf(submission));
+    RequestKey request = RequestKey.of(scope, key, command).alsoAccepting(fingerprint);
     try (var logged = MDC.putCloseable("key", key)) {
       return registrar
           .applyAndWait(

@@ -15,13 +15,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import net.javacrumbs.shedlock.core.LockAssert;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +37,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** The page on scheduled methods, on each supported Boot with its ShedLock. */
 class ScheduledMethodsTest {
@@ -106,6 +111,44 @@ class ScheduledMethodsTest {
               clock.advance(ofDays(2));
               await().atMost(ofMinutes(1)).until(() -> billed.contains(6));
               assertThat(billed).containsExactly(1, 2, 2, 3, 4, 5, 6);
+            });
+  }
+
+  @EnableAutoConfiguration
+  @EnableScheduling
+  @EnableSchedulerLock(defaultLockAtMostFor = "10m")
+  @Import(Daily.class)
+  static class WithADelay {}
+
+  static class Daily {
+    static final AtomicInteger RUNS = new AtomicInteger();
+
+    @Scheduled(fixedDelayString = "PT24H")
+    @SchedulerLock(name = "daily")
+    public void run() {
+      RUNS.incrementAndGet();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void theRunThatAStandbySkippedAtItsStartIsMadeUp(@TempDir Path work) throws Exception {
+    SharedMemory memory = new SharedMemory();
+    LeaderElector old = LeaderElector.on("memory", work.resolve("old"), memory::open).start();
+    old.awaitLead(ofMinutes(1));
+    LeaderElector next = LeaderElector.on("memory", work.resolve("next"), memory::open).start();
+
+    runner
+        .withUserConfiguration(WithADelay.class)
+        .withBean(LeaderElector.class, () -> next)
+        .run(
+            context -> {
+              await()
+                  .during(Duration.ofSeconds(2))
+                  .atMost(ofMinutes(1))
+                  .until(() -> Daily.RUNS.get() == 0);
+              old.close();
+              await().atMost(ofMinutes(1)).until(() -> Daily.RUNS.get() == 1);
             });
   }
 

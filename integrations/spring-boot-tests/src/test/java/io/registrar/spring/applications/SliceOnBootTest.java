@@ -8,6 +8,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -17,6 +18,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.data.web.config.EnableSpringDataWebSupport;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.convention.TestBean;
@@ -72,6 +74,42 @@ class SliceOnBootTest {
     @Bean
     LeaderElector own() {
       return LeaderElector.on("in_memory", Path.of(""), Map.of()).start();
+    }
+  }
+
+  @Nested
+  @MvcSlice
+  @ContextConfiguration(classes = Notes.class)
+  class WithAFakeElector {
+    @TestBean(methodName = "io.registrar.spring.applications.SliceOnBootTest#fake")
+    LeaderElector elector;
+
+    @Test
+    void controllersAskTheFake(@Autowired MockMvc mvc) throws Exception {
+      mvc.perform(post("/note")).andExpect(status().isServiceUnavailable());
+    }
+  }
+
+  static LeaderElector fake() {
+    LeaderElector real = closed();
+    return (LeaderElector)
+        Proxy.newProxyInstance(
+            LeaderElector.class.getClassLoader(),
+            new Class<?>[] {LeaderElector.class},
+            (proxy, method, arguments) -> method.invoke(real, arguments));
+  }
+
+  @EnableSpringDataWebSupport
+  static class Data {}
+
+  @Nested
+  @MvcSlice
+  @ContextConfiguration(classes = {Data.class, Notes.class})
+  class WithSpringData {
+    @Test
+    void theParameterIsTheLeadersRegistrar(@Autowired MockMvc mvc) throws Exception {
+      mvc.perform(post("/note")).andExpect(status().isOk());
+      mvc.perform(get("/note")).andExpect(content().string("first"));
     }
   }
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -40,7 +41,8 @@ class TransactionsOnBootTest {
     @Transactional(rollbackFor = Exception.class)
     public Seat order(String key, String seat, Registrar registrar) throws Exception {
       table.update("insert into orders values (?, ?) on conflict do nothing", key, seat);
-      RequestKey request = RequestKey.of("orders", key, RequestKey.fingerprintOf(seat));
+      RequestKey request =
+          RequestKey.of("orders", key, RequestKey.fingerprintOf(List.of("order", seat)));
       return registrar.applyAndWait(request.once(Seat.class, reserve(seat, key))).result();
     }
 

@@ -20,9 +20,13 @@ public record OwnApplication(String name, boolean sharesByDefault) {
     String name =
         Objects.requireNonNullElseGet(
             given.application(), () -> settings.getProperty("spring.application.name", ""));
-    boolean named = Binder.get(settings).bind("registrar.name", String.class).isBound();
+    boolean named = namesItsRegistry(settings);
     return new OwnApplication(
         name, !named && Set.of("jdbc", "zookeeper").contains(given.storage()));
+  }
+
+  public static boolean namesItsRegistry(Environment settings) {
+    return Binder.get(settings).bind("registrar.name", String.class).isBound();
   }
 
   /** A name that was fine for Boot must not stop the start. */

@@ -1,7 +1,6 @@
 package io.registrar.leader.internal.candidacy;
 
 import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.ElectionCheck;
 import io.registrar.leader.internal.state.ElectorSettings;
 import io.registrar.leader.internal.storage.Candidates;
 import io.registrar.leader.internal.storage.CurrentStorage;
@@ -88,9 +87,7 @@ final class Abstention {
   }
 
   private boolean isLed(Election election) throws StorageException {
-    if (election instanceof ElectionCheck check) {
-      check.requireUsable();
-    }
+    election.failIfReopeningIsDue();
     try {
       boolean led = candidates.leaderOf(election).isPresent();
       outage.ended("the election can be reached again");

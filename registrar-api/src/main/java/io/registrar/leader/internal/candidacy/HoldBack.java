@@ -1,6 +1,5 @@
 package io.registrar.leader.internal.candidacy;
 
-import io.registrar.internal.Succession;
 import io.registrar.leader.internal.candidacy.HoldBackLog.Reason;
 import io.registrar.leader.internal.term.PauseDetector;
 import io.registrar.spi.Election;
@@ -69,7 +68,7 @@ final class HoldBack {
    */
   private Duration leadersTimeToRegain(long now) {
     Duration time = pauseDetector.timeToRegain(patience, now);
-    boolean mayReturn = election instanceof Succession told && !told.leaderResigned();
+    boolean mayReturn = election.succession().filter(told -> !told.leaderResigned()).isPresent();
     return mayReturn && time.compareTo(BUSY) >= 0 ? time : Duration.ZERO;
   }
 }

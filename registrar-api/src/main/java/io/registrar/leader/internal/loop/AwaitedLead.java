@@ -20,16 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One call of {@link LeaderElector#awaitLead}. */
-public final class AwaitedLead {
+final class AwaitedLead {
   private static final Logger LOG = LoggerFactory.getLogger(AwaitedLead.class);
   private static final Duration HEAD_WITHIN = Duration.ofSeconds(5);
 
   private AwaitedLead() {}
 
-  public static Registrar within(Duration timeout, ElectorLoop loop)
+  static Registrar within(Duration timeout, ElectorLoop loop)
       throws UnavailableException, InterruptedException {
     ElectorState state = loop.state;
-    if (state.neverLeads()) {
+    if (state.neverLeads) {
       throw new UnavailableException("this master never leads; send writes to the leader");
     }
     Deadline deadline = Deadline.after(timeout);

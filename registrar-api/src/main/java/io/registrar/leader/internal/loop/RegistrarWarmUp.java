@@ -10,7 +10,7 @@ import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.follow.LocalCopy;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
@@ -53,7 +53,7 @@ final class RegistrarWarmUp {
     RegistrarOptions throwaway =
         RegistrarOptions.leading(options.master()).types(options.types()).build();
     try (Storage storage = new SharedMemory().open();
-        Registrar registrar = takeOver(storage, throwaway)) {
+        LeadingRegistrar registrar = takeOver(storage, throwaway)) {
       registrar
           .applyAndWait(
               edit -> {
@@ -62,13 +62,13 @@ final class RegistrarWarmUp {
               },
               Principal.MASTER)
           .result();
-      TopPackage.access().behind(registrar).handedOut();
+      registrar.handedOut();
       listener.rehearse(registrar);
     }
   }
 
   /** Recovers as a standby does: from a warm copy that has followed another leader. */
-  private static Registrar takeOver(Storage storage, RegistrarOptions options)
+  private static LeadingRegistrar takeOver(Storage storage, RegistrarOptions options)
       throws RecoveryException, UnfitRegistryException, InterruptedException {
     StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
     RegistrarSetup setup =
@@ -78,7 +78,7 @@ final class RegistrarWarmUp {
       Registrar.recover(storage, options).close();
       standing.report(StandingEvent.Step.TAKEOVER_BEGUN);
       standing.report(StandingEvent.Step.TERM_BEGUN);
-      return TopPackage.access().recover(storage, setup, warm);
+      return LeadingRegistrar.takeOver(storage, setup, warm);
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.registrar.leader.internal.loop;
 
-import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.Resumption;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.support.Deadline;
@@ -20,7 +20,7 @@ final class ResumingReceiver<V> implements Receiver<V> {
   private static final Duration POSITION_PERIOD = Duration.ofSeconds(5);
   private static final Duration JUDGEMENT_PERIOD = Duration.ofSeconds(1);
 
-  private final LeaderElector elector;
+  private final ElectorView elector;
   private final Optional<WatchPosition> seen;
   private final Consumer<Watch.Event<V>> listener;
   private final long askedAt = System.nanoTime();
@@ -44,7 +44,7 @@ final class ResumingReceiver<V> implements Receiver<V> {
   private volatile boolean behind;
 
   ResumingReceiver(
-      LeaderElector elector, Optional<WatchPosition> seen, Consumer<Watch.Event<V>> listener) {
+      ElectorView elector, Optional<WatchPosition> seen, Consumer<Watch.Event<V>> listener) {
     this.elector = elector;
     this.seen = seen;
     this.listener = Objects.requireNonNull(listener, "listener");

@@ -1,10 +1,12 @@
 package io.registrar.leader.internal.state;
 
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.recovery.SoleApplication;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.leader.internal.term.LateRuns;
+import io.registrar.spi.RegistryName;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -12,12 +14,15 @@ import java.util.concurrent.CompletableFuture;
 /**
  * What {@link ElectorBuilder} has collected.
  *
+ * @param name of the registry, as the builder was told
  * @param address nothing is opened before it is known
  * @param awaitsRepair whether an unreadable record makes the elector stand by, rather than end
  * @param lateRunLimit {@link LateRuns#LIMIT}, except in tests
  */
 public record ElectorSettings(
     RegistrarOptions registrar,
+    RegistryName name,
+    SoleApplication application,
     AfterLostLead afterLostLead,
     Duration copyAge,
     Duration patience,

@@ -45,7 +45,7 @@ public final class HealthMonitor implements AutoCloseable {
   private final Duration storeTimeout;
   private final StandingCell standing;
   private final CurrentStorage storage;
-  private final OtherApplication otherApplication;
+  public final OtherApplication otherApplication;
   public final FileChecks files;
   public final List<Supplier<Optional<String>>> addedWarnings = new CopyOnWriteArrayList<>();
 
@@ -57,12 +57,14 @@ public final class HealthMonitor implements AutoCloseable {
     RegistrarOptions options = storage.placement().options();
     this.standing = standing;
     this.storage = storage;
-    this.otherApplication = new OtherApplication(options.master(), storage.copy);
+    this.otherApplication =
+        new OtherApplication(options.master(), storage.application, storage.copy);
     this.files = new FileChecks(storage.workDirectory, storage::open, calls);
     this.lateRuns = lateRuns;
     this.watcher = calls.watcher;
     this.storeTimeout = options.storeTimeout();
     addedWarnings.add(lateRuns::trouble);
+    addedWarnings.add(storage.copy::migrationProgress);
     standing.completeWith(reported -> complete(withCopy(reported)));
   }
 
@@ -120,7 +122,7 @@ public final class HealthMonitor implements AutoCloseable {
   }
 
   /** Also refreshes the copy, because a storage without a feed is read only on demand. */
-  private Standing askedStanding() {
+  public Standing askedStanding() {
     Standing now = standing();
     if (now.againstServing().isEmpty()) {
       storage.copy.refresh(Duration.ZERO);
@@ -157,6 +159,12 @@ public final class HealthMonitor implements AutoCloseable {
     for (StandingEvent event : declared) {
       now = now.after(event);
     }
+    now =
+        otherApplication
+            .objection()
+            .map(StandingEvent.OtherApplication::new)
+            .map(now::after)
+            .orElse(now);
     return files.trouble().map(StandingEvent.FilesChanged::new).map(now::after).orElse(now);
   }
 

@@ -1,6 +1,5 @@
 package io.registrar.leader.internal.storage;
 
-import io.registrar.internal.Succession;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.follow.CachedValue;
@@ -11,8 +10,10 @@ import io.registrar.spi.Leadership;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.MembershipAdmin.MemberReport;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.Succession;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -98,6 +99,24 @@ public final class Candidates {
     return calls.make(CallSite.ELECTION, LEADER_WITHIN, () -> election.leader(LEADER_WITHIN));
   }
 
+  /**
+   * False if most of the storage's voters are silent, which its election does not report. May block
+   * briefly.
+   */
+  public boolean couldElect() {
+    List<MemberReport> voters =
+        storage.members().stream()
+            .flatMap(all -> all.members().stream())
+            .filter(it -> it.role() != MembershipAdmin.Role.LEARNER)
+            .toList();
+    long silent =
+        voters.stream()
+            .flatMap(it -> it.health().stream())
+            .filter(it -> it.state() == MembershipAdmin.State.SILENT)
+            .count();
+    return silent == 0 || 2 * silent < voters.size();
+  }
+
   /** Whether the local replica votes; empty if the storage has no members. May block briefly. */
   private Optional<Boolean> votes() {
     return storage.open().flatMap(open -> open.members().map(all -> votes(open, all)));
@@ -105,9 +124,10 @@ public final class Candidates {
 
   private boolean votes(OpenStorage open, MembershipAdmin all) {
     Optional<String> address = Optional.of(shown().address());
+    Optional<Succession> told = open.election().flatMap(Election::succession);
     Predicate<MemberReport> isOwn =
-        open.election().orElse(null) instanceof Succession told
-            ? member -> member.id() == told.member()
+        told.isPresent()
+            ? member -> member.id() == told.get().member()
             : member -> member.master().equals(address);
     return all.members().stream().filter(isOwn).allMatch(Succession::votesAndKeepsUp);
   }

@@ -6,6 +6,7 @@ import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.recovery.RegistrarSetup;
+import io.registrar.internal.recovery.SoleApplication;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.WitnessDirectory;
@@ -29,6 +30,7 @@ public final class CurrentStorage {
 
   public final WitnessDirectory workDirectory = new WitnessDirectory();
   public final LocalCopy copy;
+  public final SoleApplication application;
   private final StandingCell standing;
   private final ForeignCalls calls;
   private final RegistrarObserver observer;
@@ -48,7 +50,12 @@ public final class CurrentStorage {
   private boolean closed;
 
   public CurrentStorage(
-      Placement placement, StandingCell standing, ForeignCalls calls, RegistrarObserver observer) {
+      Placement placement,
+      SoleApplication application,
+      StandingCell standing,
+      ForeignCalls calls,
+      RegistrarObserver observer) {
+    this.application = application;
     this.placement = placement;
     this.standing = standing;
     this.calls = calls;
@@ -58,7 +65,9 @@ public final class CurrentStorage {
 
   /** Sets this master's address, before the storage is first opened. */
   public void listensAt(String address) {
-    placement = new Placement(placement.location(), placement.options().listeningAt(address));
+    placement =
+        new Placement(
+            placement.location(), placement.name(), placement.options().listeningAt(address));
     standing.report(StandingEvent.Step.ADDRESS_KNOWN);
   }
 
@@ -74,7 +83,7 @@ public final class CurrentStorage {
         return Optional.of(next);
       }
       unused = open();
-      placement = new Placement(StorageLocation.of(source), next.options());
+      placement = new Placement(StorageLocation.of(source), placement.name(), next.options());
       copy.attach(next.storage(), copy.setup(next.options(), observer, calls));
       calls.watcher.beginPeriod();
       last = Optional.of(next.storage());
@@ -109,7 +118,7 @@ public final class CurrentStorage {
 
   /** What a new term's registrar works with. */
   public RegistrarSetup forNewTerm() {
-    return copy.setup(placement.options(), observer, calls.forNewTerm());
+    return copy.setup(placement.options(), observer, calls.forNewTerm()).onlyFor(application);
   }
 
   public Runnable follow(Runnable listener) {

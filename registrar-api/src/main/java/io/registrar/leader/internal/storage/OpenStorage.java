@@ -127,7 +127,7 @@ public record OpenStorage(Storage storage, RegistrarOptions options, Optional<El
   }
 
   public Optional<MembershipAdmin> members() {
-    return storage instanceof MembershipAdmin members ? Optional.of(members) : Optional.empty();
+    return storage.membershipAdmin();
   }
 
   /**
@@ -154,7 +154,7 @@ public record OpenStorage(Storage storage, RegistrarOptions options, Optional<El
   /** A replica stays up briefly: its peers may need it to learn of the commit that says "moved". */
   public void closeAfterMove() {
     try {
-      if (storage instanceof MembershipAdmin) {
+      if (storage.membershipAdmin().isPresent()) {
         Thread.sleep(LINGER_MILLIS);
       }
     } catch (InterruptedException e) {

@@ -4,13 +4,12 @@ import io.registrar.Progress;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
-import io.registrar.internal.Succession;
-import io.registrar.internal.leading.TopPackage;
 import io.registrar.leader.StorageSource;
 import io.registrar.leader.internal.storage.CurrentStorage;
 import io.registrar.leader.internal.storage.OpenStorage;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.Succession;
 import io.registrar.spi.UnavailableException;
 import java.util.Optional;
 
@@ -65,7 +64,7 @@ public final class CurrentTerm {
       Progress progress)
       throws StorageException, RegistrarException, InterruptedException {
     Term now = running().orElseThrow(() -> new UnavailableException("this master does not lead"));
-    TopPackage.access().behind(now.registrar()).requireMayMove();
+    now.registrar().requireMayMove();
     RegistrarOptions there = from.placement().options().movedTo(place.backend());
     OpenStorage opened = OpenStorage.openTarget(target, there);
     return new PendingMove(target, opened).run(now, self, opened.moveHere(place, progress));
@@ -93,7 +92,7 @@ public final class CurrentTerm {
 
   /** Throws on a thread for which the term's registrar waits. */
   public void requireMayAwaitEnd() {
-    term.ifPresent(now -> TopPackage.access().behind(now.registrar()).requireMayAwaitEnd());
+    term.ifPresent(now -> now.registrar().requireMayAwaitEnd());
   }
 
   public boolean isCalledByListener() {

@@ -1,18 +1,18 @@
 package io.registrar.leader.internal.term;
 
-import io.registrar.RecoveryException;
-import io.registrar.Termination;
 import io.registrar.internal.Causes;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.TurnedAway;
-import io.registrar.internal.recovery.BlockedTakeoverException;
+import io.registrar.internal.commit.RegistrarEnd;
+import io.registrar.internal.standing.Ending;
+import io.registrar.internal.standing.Ending.Remedy;
+import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderEnd.Next;
 import io.registrar.leader.LeaderEnd.Reason;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;
-import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.IncompatibleException;
@@ -21,62 +21,22 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Why a term or an attempt to lead ended, and how to recover. Each reason has a row in the table of
- * {@code docs/elector.md}.
+ * One {@link Ending}, with its words and its cause.
  *
  * @param explanation a sentence without a full stop
  */
-public record EndReason(
-    Reason reason, String explanation, Remedy remedy, Optional<Throwable> cause) {
-  /** How to recover. */
-  public enum Remedy {
-    /** The end was requested. */
-    NONE,
-    /** Return to standby, regardless of {@link AfterLostLead}. */
-    STAND_BY,
-    /** Lead the storage that this master has moved the registry to. */
-    FOLLOW_MOVE,
-    /** Return to standby on the same storage. */
-    TRY_AGAIN,
-    /** Reopen the storage, whose state is unknown, and return to standby. */
-    OPEN_AGAIN,
-    /** Restart the process: its state may be corrupt, or its start has run out of time. */
-    NEW_PROCESS,
-    /** An operator must intervene. */
-    REPAIR
-  }
-
-  public static final EndReason CLOSED =
-      new EndReason(Reason.CLOSED, "it was asked to stand down", Remedy.NONE, Optional.empty());
-
-  public static final EndReason RESIGNED =
-      new EndReason(Reason.RESIGNED, "it has handed over", Remedy.TRY_AGAIN, Optional.empty());
-
-  static final EndReason REGISTRAR_CLOSED =
-      new EndReason(
-          Reason.RESIGNED,
-          "its registrar was closed by the application, as by try-with-resources; leave that to the"
-              + " elector, or call handOver()",
-          Remedy.TRY_AGAIN,
-          Optional.empty());
-
-  public static final EndReason HANDED_OVER =
-      new EndReason(Reason.RESIGNED, "it has handed over", Remedy.STAND_BY, Optional.empty());
-
+public record EndReason(Ending ending, String explanation, Optional<Throwable> cause) {
+  public static final EndReason CLOSED = of(Ending.CLOSED, "it was asked to stand down");
+  public static final EndReason RESIGNED = of(Ending.RESIGNED, "it has handed over");
+  public static final EndReason HANDED_OVER = of(Ending.HANDED_OVER, "it has handed over");
   static final EndReason SLOW_DISK =
-      new EndReason(
-          Reason.RESIGNED,
-          "it has handed over, because its disk stays behind those of the others",
-          Remedy.STAND_BY,
-          Optional.empty());
-
+      of(
+          Ending.HANDED_OVER,
+          "it has handed over, because its disk stays behind those of the others");
   static final EndReason ANOTHER_DIRECTORY =
-      new EndReason(
-          Reason.RESIGNED,
-          "it has handed over, because another directory is at the path of its storage",
-          Remedy.STAND_BY,
-          Optional.empty());
-
+      of(
+          Ending.HANDED_OVER,
+          "it has handed over, because another directory is at the path of its storage");
   static final EndReason LEASE_LOST =
       leaseLost(
           "it was cut off from the election, stopped for longer than the lease, or another master"
@@ -86,97 +46,70 @@ public record EndReason(
   public static final EndReason UNEXPLAINED =
       fault("as the term ended", new OutOfMemoryError("the reason could not be recorded"));
 
+  static EndReason of(Ending ending, String explanation) {
+    return new EndReason(ending, explanation, Optional.empty());
+  }
+
+  static EndReason of(RegistrarEnd end) {
+    String words =
+        end.ending() == Ending.REGISTRAR_CLOSED
+            ? "its registrar was closed by the application, as by try-with-resources; leave that to"
+                + " the elector, or call handOver()"
+            : end.termination().explanation();
+    return new EndReason(end.ending(), words, end.termination().cause().map(Throwable.class::cast));
+  }
+
   static EndReason leaseLost(String why) {
+    return of(Ending.LEASE_LOST, "its lease was lost: " + why);
+  }
+
+  public static EndReason fault(String where, Throwable fault) {
     return new EndReason(
-        Reason.LOST_LEAD, "its lease was lost: " + why, Remedy.TRY_AGAIN, Optional.empty());
+        Ending.FAULT, "a fault " + where + ": " + OutOfMemory.describe(fault), Optional.of(fault));
   }
 
-  /** The leader's registrar terminated, other than at the operation limit ({@link #blocked}). */
-  static EndReason of(Termination end) {
-    Optional<Throwable> cause = end.cause().map(Throwable.class::cast);
-    return switch (end.reason()) {
-      case CLOSED -> REGISTRAR_CLOSED;
-      case FENCED -> new EndReason(Reason.LOST_LEAD, end.explanation(), Remedy.TRY_AGAIN, cause);
-      case OUTCOME_UNKNOWN ->
-          new EndReason(Reason.OUTCOME_UNKNOWN, end.explanation(), Remedy.OPEN_AGAIN, cause);
-      case STORAGE_FAILED ->
-          new EndReason(
-              Reason.STORAGE_FAILED,
-              end.explanation(),
-              cause.filter(EndReason::isDamage).isPresent() ? Remedy.REPAIR : Remedy.OPEN_AGAIN,
-              cause);
-      case FAULT -> new EndReason(Reason.FAULT, end.explanation(), Remedy.NEW_PROCESS, cause);
-    };
-  }
-
-  /** The storage could not be opened. */
   public static EndReason notOpened(Exception e) {
-    boolean retryable =
+    boolean mayPass =
         e instanceof UnavailableException || e instanceof InUseException || TurnedAway.explains(e);
     return new EndReason(
-        Reason.CANNOT_OPEN,
+        mayPass ? Ending.OPENING_MUST_WAIT : Ending.OPENING_REFUSED,
         "the storage cannot be opened: " + Causes.message(e),
-        retryable ? Remedy.TRY_AGAIN : Remedy.REPAIR,
         Optional.of(e));
   }
 
   /** The election failed with something other than {@code UnavailableException}. */
   public static EndReason notElected(Exception e) {
+    boolean mayPass = e instanceof ClosedException || TurnedAway.explains(e);
     return new EndReason(
-        Reason.CANNOT_LEAD,
+        mayPass ? Ending.TAKEOVER_LOST_STORAGE : Ending.TAKEOVER_REFUSED,
         "the election is refused: " + Causes.message(e),
-        e instanceof ClosedException || TurnedAway.explains(e) ? Remedy.OPEN_AGAIN : Remedy.REPAIR,
         Optional.of(e));
   }
 
-  /** Recovery failed. */
-  public static EndReason notRecovered(RecoveryException e) {
+  public static EndReason notRecovered(UnfitRegistryException e) {
     Throwable cause = e.getCause();
-    if (cause instanceof BlockedTakeoverException) {
-      return blocked(String.valueOf(e.getMessage()));
+    if (e.hasMoved()) {
+      return refused(Ending.TAKEOVER_FINDS_MOVE, e);
+    } else if (e.isAtOperationLimit()) {
+      return of(Ending.AT_OPERATION_LIMIT, String.valueOf(e.getMessage()));
+    } else if (cause instanceof FencedException) {
+      return new EndReason(
+          Ending.TAKEOVER_MUST_WAIT,
+          "another master took over first: " + e.getMessage(),
+          Optional.of(e.forEmbedder()));
+    } else if (cause instanceof UnavailableException) {
+      return refused(Ending.TAKEOVER_MUST_WAIT, e);
     }
-    Remedy remedy = Remedy.REPAIR;
-    if (cause instanceof FencedException || cause instanceof UnavailableException) {
-      remedy = Remedy.TRY_AGAIN;
-    } else if (cause instanceof CommitUnknownException
-        || cause instanceof ClosedException
-        || cause instanceof TimeoutException
-        || TurnedAway.explains(cause)) {
-      remedy = Remedy.OPEN_AGAIN;
-    }
-    String overtaken = cause instanceof FencedException ? "another master took over first: " : "";
-    return new EndReason(Reason.CANNOT_LEAD, overtaken + e.getMessage(), remedy, Optional.of(e));
+    boolean mayPass =
+        cause instanceof CommitUnknownException
+            || cause instanceof ClosedException
+            || cause instanceof TimeoutException
+            || TurnedAway.explains(cause);
+    return refused(mayPass ? Ending.TAKEOVER_LOST_STORAGE : Ending.TAKEOVER_REFUSED, e);
   }
 
-  /** Recovery met records that this program cannot read, and the elector waits for their repair. */
-  public static EndReason awaitingRepair(RecoveryException e) {
-    return new EndReason(
-        Reason.CANNOT_LEAD, String.valueOf(e.getMessage()), Remedy.STAND_BY, Optional.of(e));
-  }
-
-  /** Recovery could not write a witness that has worked before, so the trouble may pass. */
-  public static EndReason witnessUnwritable(RecoveryException e) {
-    return new EndReason(
-        Reason.CANNOT_LEAD, String.valueOf(e.getMessage()), Remedy.TRY_AGAIN, Optional.of(e));
-  }
-
-  /** The embedder's code has held up a takeover or a term beyond the operation limit. */
-  static EndReason blocked(String explanation) {
-    return new EndReason(Reason.RESIGNED, explanation, Remedy.TRY_AGAIN, Optional.empty());
-  }
-
-  /** An unexpected exception was thrown. */
-  public static EndReason fault(String where, Throwable fault) {
-    return new EndReason(
-        Reason.FAULT,
-        "a fault " + where + ": " + OutOfMemory.describe(fault),
-        Remedy.NEW_PROCESS,
-        Optional.of(fault));
-  }
-
-  private static boolean isDamage(Throwable cause) {
-    return cause instanceof DamagedException
-        || (cause instanceof IncompatibleException && !TurnedAway.explains(cause));
+  public static EndReason refused(Ending ending, UnfitRegistryException e) {
+    return new EndReason(ending, String.valueOf(e.getMessage()), Optional.of(e.forEmbedder()));
   }
 
   /**
@@ -186,63 +119,47 @@ public record EndReason(
    */
   public EndReason atFirstOpening() {
     Throwable why = cause.orElse(null);
-    boolean starting =
-        reason == Reason.CANNOT_OPEN
-            || (reason == Reason.CANNOT_LEAD && why instanceof IncompatibleException);
-    if (!starting || !TurnedAway.explains(why)) {
+    if (!TurnedAway.explains(why)) {
       return this;
+    } else if (ending == Ending.OPENING_MUST_WAIT) {
+      return as(
+          why instanceof UnavailableException
+              ? Ending.FIRST_OPENING_READ_ONLY
+              : Ending.OPENING_REFUSED);
     }
-    Remedy last = why instanceof UnavailableException ? Remedy.NEW_PROCESS : Remedy.REPAIR;
-    return new EndReason(reason, explanation, last, cause);
+    return ending == Ending.TAKEOVER_LOST_STORAGE && why instanceof IncompatibleException
+        ? as(Ending.TAKEOVER_REFUSED)
+        : this;
   }
 
-  /** Without an election, a fenced master must not retry: it would fence its successor. */
   EndReason withoutElection() {
-    return reason == Reason.LOST_LEAD
+    return ending.reason == Reason.LOST_LEAD
         ? new EndReason(
-            reason,
+            Ending.FENCED_WITHOUT_ELECTION,
             explanation + "; this storage has no election, so only one master at a time may use it",
-            Remedy.REPAIR,
             cause)
         : this;
   }
 
-  /** This end, for a master that continues on the target of its move. */
-  EndReason followingMove() {
-    return new EndReason(Reason.RESIGNED, explanation, Remedy.FOLLOW_MOVE, cause);
+  EndReason as(Ending other) {
+    return new EndReason(other, explanation, cause);
   }
 
-  /** Whether the storage has failed, or has fenced this master. A move is neither. */
-  boolean isOfStorage() {
-    return switch (reason) {
-      case LOST_LEAD, OUTCOME_UNKNOWN -> true;
-      case STORAGE_FAILED -> !end(AfterLostLead.EXIT).hasMoved();
-      default -> false;
-    };
+  public Reason reason() {
+    return ending.reason;
   }
 
-  public boolean leavesStorageReadable() {
-    return remedy == Remedy.NONE || remedy == Remedy.TRY_AGAIN;
+  public Remedy remedy() {
+    return ending.remedy;
   }
 
-  /** Whether to return to standby: a retry can help, and the options allow it. */
   public boolean standsByAgain(AfterLostLead choice) {
-    return remedy == Remedy.STAND_BY
-        || remedy == Remedy.FOLLOW_MOVE
-        || choice == AfterLostLead.STANDBY
-            && (remedy == Remedy.TRY_AGAIN || remedy == Remedy.OPEN_AGAIN);
+    return ending.next(choice == AfterLostLead.STANDBY) == Next.STANDS_BY;
   }
 
   /** The public form of this end. */
   public LeaderEnd end(AfterLostLead choice) {
-    Next next =
-        switch (remedy) {
-          case NONE -> Next.NOTHING;
-          case STAND_BY, FOLLOW_MOVE, TRY_AGAIN, OPEN_AGAIN ->
-              standsByAgain(choice) ? Next.STANDS_BY : Next.START_AGAIN;
-          case NEW_PROCESS -> Next.START_AGAIN;
-          case REPAIR -> Next.REPAIR;
-        };
-    return new LeaderEnd(reason, explanation, next, cause);
+    return new LeaderEnd(
+        ending.reason, explanation, ending.next(choice == AfterLostLead.STANDBY), cause);
   }
 }

@@ -5,7 +5,6 @@ import io.registrar.internal.Daemons;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.leading.LeadingRegistrar;
-import io.registrar.internal.leading.TopPackage;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderListener;
 import java.time.Duration;
@@ -46,7 +45,7 @@ final class ListenerThread {
   ListenerThread(String name, LeaderListener listener, Term term, Supplier<AfterLostLead> choice) {
     this.listener = listener;
     this.term = term;
-    this.inner = TopPackage.access().behind(term.registrar());
+    this.inner = term.registrar();
     this.ending = term.ending;
     this.choice = choice;
     this.thread = Daemons.unstarted(name, this::lead);

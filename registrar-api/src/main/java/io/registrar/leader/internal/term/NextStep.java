@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.term;
 
+import io.registrar.internal.standing.Ending.Remedy;
 import io.registrar.leader.AfterLostLead;
-import io.registrar.leader.internal.term.EndReason.Remedy;
 import java.util.function.Supplier;
 
 /**
@@ -57,7 +57,7 @@ public record NextStep(boolean awaitsDirectory, Action action) {
   }
 
   private static Displaced unlessMoved(EndReason why, Displaced found) {
-    boolean noLoss = found == Displaced.ONLY_COPY && why.end(AfterLostLead.EXIT).hasMoved();
+    boolean noLoss = found == Displaced.ONLY_COPY && why.ending().isMove();
     return noLoss ? Displaced.NONE : found;
   }
 }

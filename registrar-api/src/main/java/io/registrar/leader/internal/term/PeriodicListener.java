@@ -2,7 +2,6 @@ package io.registrar.leader.internal.term;
 
 import io.registrar.Registrar;
 import io.registrar.internal.leading.LeadingRegistrar;
-import io.registrar.internal.leading.TopPackage;
 import io.registrar.leader.LeaderListener;
 import io.registrar.leader.LeaderTask;
 import java.time.Duration;
@@ -39,7 +38,7 @@ public final class PeriodicListener implements LeaderListener {
 
   @Override
   public void startLeading(Registrar registrar) throws InterruptedException {
-    LeadingRegistrar inner = TopPackage.access().behind(registrar);
+    LeadingRegistrar inner = LeadingRegistrar.of(registrar);
     // Empty if an embedder calls this on a thread of its own, which it stops with an interrupt.
     Optional<Term> term = ListenerThread.currentTerm();
     BooleanSupplier over =

@@ -2,13 +2,14 @@ package io.registrar.leader.internal.candidacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.internal.Succession;
 import io.registrar.leader.internal.candidacy.HoldBackLog.Reason;
 import io.registrar.leader.internal.term.PauseDetector;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.Election;
+import io.registrar.spi.Succession;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,8 @@ class HoldBackTest {
           Proxy.newProxyInstance(
               getClass().getClassLoader(),
               new Class<?>[] {Election.class, Succession.class},
-              (proxy, method, arguments) -> resigned);
+              (proxy, method, arguments) ->
+                  method.getName().equals("succession") ? Optional.of(proxy) : (Object) resigned);
 
   @Test
   void aBusyStandbyWaitsForALapsedLeaderButNotForOneThatResigned() {

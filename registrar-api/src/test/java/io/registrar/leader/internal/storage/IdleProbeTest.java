@@ -7,7 +7,9 @@ import io.registrar.record.MasterInfo;
 import io.registrar.spi.Capability;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,10 @@ class IdleProbeTest {
             (self, method, arguments) -> {
               if (method.getName().equals("capabilities")) {
                 return Set.of(declared);
+              }
+              if (List.of("mergedFeed", "headLookup", "membershipAdmin")
+                  .contains(method.getName())) {
+                return InvocationHandler.invokeDefault(self, method);
               }
               throw new OutOfMemoryError("Java heap space");
             });

@@ -3,6 +3,7 @@ package io.registrar.leader.internal.term;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.leader.AfterLostLead;
@@ -74,7 +75,8 @@ public final class BareTerm implements AutoCloseable {
 
   Term termWith(Optional<LeaseKeeper> lease) {
     var standing = new StandingCell(new Standing.Rules(LONG, true));
-    return new Term(registrar, standing.reporter(), lease, () -> AfterLostLead.STANDBY);
+    return new Term(
+        LeadingRegistrar.of(registrar), standing.reporter(), lease, () -> AfterLostLead.STANDBY);
   }
 
   Future<EndReason> serve(LeaderListener listener) {

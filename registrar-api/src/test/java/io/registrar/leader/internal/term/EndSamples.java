@@ -1,15 +1,9 @@
 package io.registrar.leader.internal.term;
 
-import static io.registrar.Termination.Reason.CLOSED;
-import static io.registrar.Termination.Reason.FAULT;
-import static io.registrar.Termination.Reason.FENCED;
-import static io.registrar.Termination.Reason.OUTCOME_UNKNOWN;
-import static io.registrar.Termination.Reason.STORAGE_FAILED;
-
-import io.registrar.RecoveryException;
-import io.registrar.Termination;
 import io.registrar.internal.TurnedAway;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.commit.RegistrarEnd;
+import io.registrar.internal.commit.SessionFailure;
+import io.registrar.internal.standing.Ending;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.spi.ClosedException;
@@ -35,14 +29,8 @@ final class EndSamples {
   private final StorageException closed = new ClosedException("closed");
   private final StorageException damaged = new DamagedException("damaged");
   private final StorageException away = new UnavailableException("away");
-  private final EndReason fenced = ended(FENCED, new FencedException("fenced"));
-  private final EndReason moved =
-      ended(
-          STORAGE_FAILED,
-          new IncompatibleException(
-              "moved",
-              TopPackage.access()
-                  .notRecovered(new UnfitRegistryException("moved", null, null, true))));
+  private final EndReason fenced = failed(new FencedException("fenced"));
+  private final EndReason moved = ended(Ending.MOVED);
 
   EndSamples() throws Exception {
     requested();
@@ -52,7 +40,7 @@ final class EndSamples {
         "A [callback]",
         EndReason.fault("here", new IllegalStateException()),
         EndReason.UNEXPLAINED,
-        ended(FAULT, null));
+        ended(Ending.FAULT));
     try (BareTerm bare = new BareTerm()) {
       Term unelected = bare.termWith(Optional.empty());
       unelected.end(fenced);
@@ -74,25 +62,26 @@ final class EndSamples {
         EndReason.HANDED_OVER,
         EndReason.SLOW_DISK,
         EndReason.ANOTHER_DIRECTORY);
-    row("You call `move`", moved.followingMove());
-    row("You call `resign`", EndReason.RESIGNED, ended(CLOSED, null));
-    row("Your code reaches", EndReason.blocked("blocked"));
+    row("You call `move`", moved.as(Ending.MOVED_AND_FOLLOWS));
+    row("You call `resign`", EndReason.RESIGNED, ended(Ending.REGISTRAR_CLOSED));
+    row("Your code reaches", ended(Ending.AT_OPERATION_LIMIT));
   }
 
   private void ofTheStorage() {
     row("The lease is lost", EndReason.LEASE_LOST, EndReason.leaseLost("expired"), fenced);
-    row("A commit's outcome", ended(OUTCOME_UNKNOWN, null));
+    row("A commit's outcome", failed(new CommitUnknownException("unknown")));
     row(
         "The storage fails",
-        ended(STORAGE_FAILED, closed),
-        ended(STORAGE_FAILED, null),
+        failed(closed),
+        ended(Ending.STORAGE_FAILED),
         EndReason.notElected(closed),
         notRecovered(closed),
         notRecovered(new CommitUnknownException("unknown")));
     row(
         "The storage is damaged",
-        ended(STORAGE_FAILED, damaged),
+        failed(damaged),
         moved,
+        EndReason.notRecovered(new UnfitRegistryException("moved", null, null, true)),
         EndReason.notOpened(new IncompatibleException("newer")),
         EndReason.notElected(damaged),
         notRecovered(damaged));
@@ -113,8 +102,8 @@ final class EndSamples {
         EndReason.notElected(login).atFirstOpening());
     row("The first opening meets a database", EndReason.notOpened(readOnly).atFirstOpening());
     row("A later opening", EndReason.notOpened(login), EndReason.notOpened(readOnly));
-    row("A takeover meets", EndReason.awaitingRepair(unfit(null)));
-    row("A takeover cannot write", EndReason.witnessUnwritable(unfit(null)));
+    row("A takeover meets", EndReason.refused(Ending.TAKEOVER_AWAITS_REPAIR, unfit(null)));
+    row("A takeover cannot write", EndReason.refused(Ending.TAKEOVER_MUST_WAIT, unfit(null)));
     row("The witness", notRecovered(null));
   }
 
@@ -133,15 +122,19 @@ final class EndSamples {
     return new ListenerThread("late", registrar -> {}, bare.term, () -> AfterLostLead.STANDBY);
   }
 
-  private static EndReason ended(Termination.Reason reason, @Nullable StorageException cause) {
-    return EndReason.of(new Termination(reason, "it has ended", Optional.ofNullable(cause)));
+  private static EndReason ended(Ending ending) {
+    return EndReason.of(RegistrarEnd.of(ending, "it has ended", Optional.empty()));
+  }
+
+  private static EndReason failed(StorageException cause) {
+    return EndReason.of(SessionFailure.of(cause).end());
   }
 
   private static EndReason notRecovered(@Nullable Throwable cause) {
     return EndReason.notRecovered(unfit(cause));
   }
 
-  private static RecoveryException unfit(@Nullable Throwable cause) {
-    return TopPackage.access().notRecovered(new UnfitRegistryException("unfit", cause));
+  private static UnfitRegistryException unfit(@Nullable Throwable cause) {
+    return new UnfitRegistryException("unfit", cause);
   }
 }

@@ -2,28 +2,20 @@ package io.registrar.leader.internal.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.Termination;
 import io.registrar.fixture.checkout.Checkout;
+import io.registrar.internal.standing.Ending;
 import io.registrar.leader.AfterLostLead;
-import io.registrar.leader.LeaderEnd;
-import io.registrar.leader.internal.term.EndReason.Remedy;
 import io.registrar.leader.internal.term.NextStep.Displaced;
 import java.io.IOException;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The table of ends in {@code docs/elector.md} says what {@link NextStep} decides. */
 class EndTableTest {
   private static final String HEADER =
       "| What happens | `reason()` | With `STANDBY` | With `EXIT` |";
-  private static final Path SAMPLES =
-      Path.of("src/test/java/io/registrar/leader/internal/term/EndSamples.java");
 
   private record Row(String what, String reasons, String withStandby, String withExit) {}
 
@@ -52,32 +44,9 @@ class EndTableTest {
   }
 
   @Test
-  void everyReasonHasARow() throws Exception {
+  void everyEndingHasARow() throws Exception {
     List<EndReason> all = new EndSamples().byRow.values().stream().flatMap(List::stream).toList();
-    assertThat(all).extracting(EndReason::reason).contains(LeaderEnd.Reason.values());
-    assertThat(all).extracting(EndReason::remedy).contains(Remedy.values());
-    for (Field constant : EndReason.class.getDeclaredFields()) {
-      if (constant.getType() == EndReason.class) {
-        assertThat(all).as(constant.getName()).contains((EndReason) constant.get(null));
-      }
-    }
-    String source = Files.readString(SAMPLES);
-    for (Method factory : EndReason.class.getDeclaredMethods()) {
-      if (factory.getReturnType() == EndReason.class && !factory.isSynthetic()) {
-        assertThat(source).as("the samples").contains("." + factory.getName() + "(");
-      }
-    }
-    for (Termination.Reason reason : Termination.Reason.values()) {
-      assertThat(source).as("the samples").contains("ended(" + reason + ",");
-    }
-  }
-
-  @Test
-  void theWordsOfTheLimitDoNotMakeAFaultStandBy() {
-    String words = "an operation or an observer has not returned within the operation limit";
-    EndReason why =
-        EndReason.of(new Termination(Termination.Reason.FAULT, words, Optional.empty()));
-    assertThat(next(why, AfterLostLead.STANDBY)).isEqualTo("ends: `START_AGAIN`");
+    assertThat(all).extracting(EndReason::ending).contains(Ending.values());
   }
 
   /** In the table's words. An elector that ends reports its end as under {@code EXIT}. */

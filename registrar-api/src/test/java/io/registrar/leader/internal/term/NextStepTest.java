@@ -2,14 +2,13 @@ package io.registrar.leader.internal.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.internal.standing.Ending;
 import io.registrar.leader.AfterLostLead;
-import io.registrar.leader.LeaderEnd.Reason;
-import io.registrar.leader.internal.term.EndReason.Remedy;
 import io.registrar.leader.internal.term.NextStep.Action;
 import io.registrar.leader.internal.term.NextStep.Displaced;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -48,18 +47,26 @@ class NextStepTest {
 
   @Test
   void everyCaseHasOneRowAndFollowsIt() {
-    for (Remedy remedy : Remedy.values()) {
+    for (Ending ending :
+        EnumSet.complementOf(EnumSet.of(Ending.MOVED, Ending.TAKEOVER_FINDS_MOVE))) {
       for (AfterLostLead choice : AfterLostLead.values()) {
         for (Displaced displaced : Displaced.values()) {
-          check(remedy, choice, displaced, true);
-          check(remedy, choice, displaced, false);
+          check(ending, choice, displaced, true);
+          check(ending, choice, displaced, false);
         }
       }
     }
   }
 
-  private static void check(Remedy remedy, AfterLostLead choice, Displaced found, boolean remote) {
-    List<Object> given = List.of(remedy, choice, found, remote);
+  @Test
+  void deletedFilesAreNoLossAfterAMove() {
+    for (Ending move : List.of(Ending.MOVED, Ending.TAKEOVER_FINDS_MOVE)) {
+      assertThat(NextStep.awaitsFiles(EndReason.of(move, "moved"), Displaced.ONLY_COPY)).isFalse();
+    }
+  }
+
+  private static void check(Ending ending, AfterLostLead choice, Displaced found, boolean remote) {
+    List<Object> given = List.of(ending.remedy, choice, found, remote);
     List<String[]> rows = new ArrayList<>(TABLE.lines().map(it -> it.split(" +")).toList());
     for (int i = 0; i < given.size(); i++) {
       int column = i;
@@ -71,7 +78,7 @@ class NextStepTest {
 
     NextStep next =
         NextStep.after(
-            new EndReason(Reason.LOST_LEAD, "it has ended", remedy, Optional.empty()),
+            EndReason.of(ending, "it has ended"),
             choice,
             () -> {
               looks.incrementAndGet();

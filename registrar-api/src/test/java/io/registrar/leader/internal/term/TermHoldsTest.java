@@ -2,7 +2,7 @@ package io.registrar.leader.internal.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.watch.Watch;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ class TermHoldsTest {
     term.end(EndReason.LEASE_LOST);
     assertThat(term.ending.hold()).isEmpty();
     assertThat(term.ending.awaitHolds()).isCompletedWithValue(true);
-    assertThat(TopPackage.access().behind(bare.registrar).isEnding()).isTrue();
+    assertThat(LeadingRegistrar.of(bare.registrar).isEnding()).isTrue();
   }
 
   @Test

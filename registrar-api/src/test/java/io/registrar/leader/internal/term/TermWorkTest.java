@@ -10,6 +10,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarEndedException;
 import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.standing.Ending;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LapsingLeases;
 import io.registrar.leader.LeaderElector;
@@ -18,7 +19,6 @@ import io.registrar.leader.LeaderListener;
 import io.registrar.leader.RecordingMaster;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.loop.ElectorParts;
-import io.registrar.leader.internal.loop.ElectorState;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Storage;
@@ -158,7 +158,7 @@ class TermWorkTest {
     Future<EndReason> end = bare.serve(doing(Work.STOP_LEADING));
     started.get();
     bare.term.end(EndReason.HANDED_OVER);
-    assertThat(end.get().remedy()).isEqualTo(EndReason.Remedy.NEW_PROCESS);
+    assertThat(end.get().remedy()).isEqualTo(Ending.Remedy.NEW_PROCESS);
     assertThat(end.get().explanation()).contains("it works on");
   }
 
@@ -172,7 +172,7 @@ class TermWorkTest {
     "TASK,          true,  STANDBY, false, NEW_PROCESS"
   })
   void onlyTheTaskOfAMasterThatStandsByMayBeLate(
-      Work work, boolean elected, AfterLostLead choice, boolean handsOver, EndReason.Remedy remedy)
+      Work work, boolean elected, AfterLostLead choice, boolean handsOver, Ending.Remedy remedy)
       throws Exception {
     Term term = elected ? bare.term : bare.termWith(Optional.empty());
     var late = new LateRuns(LateRuns.LIMIT);
@@ -183,7 +183,7 @@ class TermWorkTest {
     term.end(why);
 
     assertThat(listeners.stop(why, Duration.ZERO).remedy()).isEqualTo(remedy);
-    assertThat(late.trouble().isPresent()).isEqualTo(remedy == EndReason.Remedy.STAND_BY);
+    assertThat(late.trouble().isPresent()).isEqualTo(remedy == Ending.Remedy.STAND_BY);
     assertThat(late.overdue()).isEmpty();
     release();
     await().pollInterval(Duration.ofMillis(1)).atMost(LONG).until(() -> late.trouble().isEmpty());
@@ -193,7 +193,7 @@ class TermWorkTest {
   void aLateRunKeepsItsMasterOutOfTheElectionAfterAMoveToo(@TempDir Path work) throws Exception {
     try (var elector = LeaderElector.on("memory", work, new SharedMemory()::open).start()) {
       elector.awaitLead(LONG);
-      var state = (ElectorState) ElectorView.of(elector);
+      var state = ElectorView.of(elector);
       var run =
           new ListenerThread("late", doing(Work.TASK), bare.term, () -> AfterLostLead.STANDBY);
       var target = new LapsingLeases(new SharedMemory());

@@ -102,7 +102,7 @@ class FastJsonTest {
     for (int i = 0; i < VALUES; i++) {
       StringBuilder result = new StringBuilder();
       random.ints(i % 12, 0, alphabet.length()).forEach(at -> result.append(alphabet.charAt(at)));
-      Receipt receipt = new Receipt("a", "b", result.toString(), Instant.EPOCH, 1);
+      Receipt receipt = new Receipt("a", "b", result.toString(), Instant.EPOCH, 1, "a.B$C");
       byte[] stored = jackson.encode(receipt, null);
       assertThat(fast.decode(stored)).isEqualTo(receipt);
       assertThat(fast.encode(receipt))

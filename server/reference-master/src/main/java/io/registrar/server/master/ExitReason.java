@@ -4,7 +4,7 @@ import io.registrar.RecoveryException;
 import io.registrar.internal.Causes;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderEnd.Reason;
-import io.registrar.server.master.flag.RecordNames;
+import io.registrar.leader.internal.flag.RecordNames;
 import org.jspecify.annotations.Nullable;
 
 /**

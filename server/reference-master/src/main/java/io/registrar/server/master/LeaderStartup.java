@@ -32,23 +32,9 @@ final class LeaderStartup {
             .hostname(flags.admin().listen().hostname().orElseGet(ProgramInfo::hostname))
             .address(address.toString())
             .version(LibraryVersion.TEXT)
-            .afterLostLead(flags.election().afterLostLead())
-            .copyAge(flags.election().copyAge())
-            .options(
-                options ->
-                    options
-                        .fetchTimeout(flags.fetchTimeout())
-                        .storeTimeout(flags.storeTimeout())
-                        .queueCapacity(flags.queueCapacity())
-                        .setAside(flags.setAside())
-                        .decisionsKept(flags.decisionsKept())
-                        .witness(
-                            Witness.in(directory, name))); // one file, whatever the registry's name
-    flags.operationLimit().ifPresent(limit -> builder.options(it -> it.operationLimit(limit)));
-    flags.election().crashDetection().ifPresent(builder::crashDetection);
-    if (flags.election().neverLeads()) {
-      builder.neverLead();
-    }
+            // one file, whatever the registry's name
+            .options(options -> options.witness(Witness.in(directory, name)));
+    flags.elector().applyTo(builder);
     // Staying up is of use only if the port takes the repair.
     return flags.admin().repairs() == AdminSettings.Repairs.ALLOWED
         ? builder

@@ -100,8 +100,7 @@ final class InspectedMaster implements AutoCloseable {
     Object value = owner;
     for (String name : path) {
       try {
-        Class<?> type = value instanceof LeaderElector ? LeaderElector.class : value.getClass();
-        Field field = type.getDeclaredField(name);
+        Field field = value.getClass().getDeclaredField(name);
         field.setAccessible(true);
         value = field.get(value);
       } catch (ReflectiveOperationException e) {

@@ -134,6 +134,9 @@ class MembersTest {
               MembersTest.class.getClassLoader(),
               new Class<?>[] {Storage.class, MembershipAdmin.class},
               (proxy, method, arguments) -> {
+                if (method.getName().equals("membershipAdmin")) {
+                  return Optional.of(proxy);
+                }
                 boolean ofMembers = method.getDeclaringClass() == MembershipAdmin.class;
                 try {
                   return method.invoke(ofMembers ? members : memory, arguments);

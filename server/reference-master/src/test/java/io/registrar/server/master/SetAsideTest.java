@@ -9,7 +9,7 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
-import io.registrar.internal.leading.TopPackage;
+import io.registrar.internal.edit.Draft;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.RegistryName;
@@ -75,11 +75,10 @@ class SetAsideTest {
     try (Storage storage = provider.open(settings, Duration.ofSeconds(10));
         Registrar registrar = Registrar.recover(storage, options)) {
       byte[] value = ("{\"id\":\"" + id + "\",\"state\":\"PAUSED\"}").getBytes(UTF_8);
-      TopPackage.access()
-          .behind(registrar)
+      registrar
           .applyAndWait(
               draft -> {
-                draft.putStored(new StoredRecord(new RecordKey("agent", id), value));
+                ((Draft) draft).putStored(new StoredRecord(new RecordKey("agent", id), value));
                 return id;
               },
               Principal.MASTER)

@@ -62,7 +62,7 @@ final class Campaign implements AutoCloseable {
     moves = new Moves(cluster, home, schedule);
     operator = new Operator(cluster, home, history, schedule, moves);
     clients = new Clients(cluster, history, random.nextLong(), plan.pace());
-    readers = new Readers(cluster, plan.seed());
+    readers = new Readers(cluster, plan.seed(), clients::isDoomed);
     cluster.moments().listen(readers::hear);
   }
 

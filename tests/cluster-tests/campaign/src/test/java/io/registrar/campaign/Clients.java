@@ -7,6 +7,7 @@ import io.registrar.campaign.cluster.Conversation;
 import io.registrar.campaign.cluster.Master;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Write, compare and set, repeat, renew and read at all masters: steadily, and in bursts that
@@ -32,6 +33,7 @@ final class Clients {
   private final long[] lastSent = new long[CELLS];
   private long number;
   private boolean resting;
+  private Set<Master> doomed = Set.of();
 
   Clients(Cluster cluster, History history, long seed, int pace) {
     this.pace = pace;
@@ -45,6 +47,10 @@ final class Clients {
     for (Master master : cluster.masters()) {
       if (random.nextInt(10) == 0) {
         master.conversation().ifPresent(Conversation::read);
+      }
+      if (doomed.contains(master)) {
+        master.conversation().ifPresent(to -> to.write(new Write(++number, 0, Long.MAX_VALUE, 0)));
+        continue;
       }
       if (!resting && (master.leads() || random.nextInt(20) == 0)) {
         master
@@ -68,7 +74,7 @@ final class Clients {
   /** At each master that believes that it leads. */
   synchronized void renew() {
     for (Master master : cluster.masters()) {
-      if (!resting && master.leads()) {
+      if (!resting && master.leads() && !doomed.contains(master)) {
         master.conversation().ifPresent(to -> to.renew(random.nextInt(LEASES)));
       }
     }
@@ -84,6 +90,16 @@ final class Clients {
   /** Sends no more writes, but for {@link #probe}. */
   synchronized void rest(boolean rest) {
     resting = rest;
+  }
+
+  /** These masters get only writes that expect a value which no cell ever has. */
+  synchronized void doom(Set<Master> masters) {
+    doomed = masters;
+  }
+
+  /** It must get no current read either, which would make it ask its storage. */
+  synchronized boolean isDoomed(Master master) {
+    return doomed.contains(master);
   }
 
   /** One write that cannot be refused. */

@@ -8,6 +8,7 @@ import io.registrar.campaign.cluster.Moment;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Send current reads: at random times, and to the other masters straight after an acknowledgement.
@@ -24,10 +25,12 @@ final class Readers {
 
   private final Cluster cluster;
   private final Random random;
+  private final Predicate<Master> spared;
   private final Set<Master> inSpell = ConcurrentHashMap.newKeySet();
   private volatile long lastPursuit = System.nanoTime();
 
-  Readers(Cluster cluster, long seed) {
+  Readers(Cluster cluster, long seed, Predicate<Master> spared) {
+    this.spared = spared;
     this.cluster = cluster;
     random = new Random(seed);
   }
@@ -35,7 +38,9 @@ final class Readers {
   /** To be called about fifty times a second, by one thread. */
   void tick() {
     for (Master master : cluster.masters()) {
-      if (!inSpell.contains(master)) {
+      if (spared.test(master)) {
+        inSpell.remove(master);
+      } else if (!inSpell.contains(master)) {
         if (random.nextInt(LULL_TICKS) == 0) {
           inSpell.add(master);
         }

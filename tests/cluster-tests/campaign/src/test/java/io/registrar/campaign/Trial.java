@@ -9,6 +9,8 @@ enum Trial {
   HUNG_LEADER(Fault.HUNG_DISK),
   /** One standby's links, disk and process suffer a {@link Hail}. */
   STANDBY_FAULTS(Fault.SILENCE),
+  /** The leader is cut off, and gets only writes that it must refuse. No commit tells it so. */
+  UNAWARE_LEADER(Fault.BROWNOUT),
   /** All syncs crawl. */
   SLOW_DISKS(Fault.CRAWLING_DISK),
   /** The leader's disk hangs for a while and stays slow, under floods of large writes. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -27,6 +28,9 @@ final class Trials {
 
   /** A member that comes back is more of a danger than one that is away. */
   private static final int AFTERMATH_MILLIS = 1_500;
+
+  /** Until the clients' leases are gone. The removal of one would be a commit. */
+  private static final int LEASES_MILLIS = 17_000;
 
   private final Striker striker;
   private final Cluster cluster;
@@ -59,6 +63,9 @@ final class Trials {
     } else if (trial == Trial.HUNG_LEADER) {
       schedule.note(trial + " begins");
       new HungLeader(striker, own).run(leader.orElseThrow(), term.get());
+    } else if (trial == Trial.UNAWARE_LEADER) {
+      schedule.note(trial + " begins");
+      deposeUnaware(leader.orElseThrow(), term.get(), own);
     } else {
       schedule.note(trial + " begins");
       judge(trial, leader.orElseThrow(), term.get(), own);
@@ -68,6 +75,20 @@ final class Trials {
   /** What became of the terms that were judged. */
   String summary() {
     return "terms on trial: " + verdicts;
+  }
+
+  private void deposeUnaware(Master leader, Conversation term, Random own) {
+    clients.doom(Set.of(leader));
+    try {
+      schedule.after(LEASES_MILLIS).join();
+      CompletableFuture<?> over =
+          term.termEnd()
+              .copy()
+              .completeOnTimeout(null, Campaign.BOUND.toSeconds(), TimeUnit.SECONDS);
+      striker.beside(Fault.BROWNOUT, List.of(leader.machine()), own.nextLong(), over).join();
+    } finally {
+      clients.doom(Set.of());
+    }
   }
 
   private void judge(Trial trial, Master leader, Conversation term, Random own) {
@@ -137,7 +158,8 @@ final class Trials {
             missed.thenCompose(it -> schedule.after(FAULTS_MILLIS)),
             missed.thenCompose(it -> striker.beside(Fault.THIN_LINKS, all, seed, end)));
       }
-      case HUNG_LEADER -> throw new IllegalArgumentException(trial + " must end the term");
+      case HUNG_LEADER, UNAWARE_LEADER ->
+          throw new IllegalArgumentException(trial + " must end the term");
     };
   }
 

@@ -73,8 +73,8 @@ class AnotherDirectoryTest {
     "replicated_log, , MOUNTED_OVER",
     "replicated_log, , UNMOUNTED",
     "replicated_log, , COPIED_BACK",
-    "leveldb, auto, MOUNTED_OVER",
-    "leveldb, auto, COPIED_BACK",
+    "leveldb, native, MOUNTED_OVER",
+    "leveldb, native, COPIED_BACK",
     "leveldb, java, UNMOUNTED",
     "leveldb, java, MOUNTED_OVER"
   })

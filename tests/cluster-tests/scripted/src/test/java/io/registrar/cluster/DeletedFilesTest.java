@@ -1,23 +1,29 @@
 package io.registrar.cluster;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Progress;
 import io.registrar.Registrar;
+import io.registrar.RegistrarException;
 import io.registrar.RegistryMove;
 import io.registrar.fixture.process.Ports;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.StorageSource;
+import io.registrar.record.RecordType;
 import io.registrar.spi.Storage;
 import io.registrar.tck.fault.FileDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A master whose files are deleted under it says so, and keeps its records in memory. */
 @Tag("slow")
@@ -71,6 +79,76 @@ class DeletedFilesTest {
     deleteFilesIn(work.resolve("registry.leveldb"));
     awaitOutOfOrder(masters.get(0));
     assertThat(registrar.hasTerminated()).as("a backup can still be saved").isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "java, .sst, false", "java, .sst, true", "java, MANIFEST, false",
+    "native, .sst, false", "native, .sst, true", "native, MANIFEST, false"
+  })
+  void aMasterOnLevelDbKeepsEveryAcknowledgedRecordThroughFurtherWrites(
+      String engine, String part, boolean changesAByte) throws Exception {
+    var builder =
+        LeaderElector.on("leveldb", work, Map.of("leveldb_engine", engine))
+            .types(Note.TYPE)
+            .afterLostLead(AfterLostLead.EXIT);
+    Map<String, Note> acknowledged = new HashMap<>();
+    try (LeaderElector earlier = builder.start()) {
+      put(earlier.awaitLead(LONG), new Note("m", "in a table"), acknowledged);
+    }
+    LeaderElector master = builder.start();
+    masters.add(master);
+    Registrar registrar = master.awaitLead(LONG);
+    for (Path file : FileDamage.filesBelow(work.resolve("registry.leveldb"))) {
+      if (changesAByte && file.toString().contains(part)) {
+        Files.write(
+            file,
+            Files.readString(file, ISO_8859_1).replace("a table", "A table").getBytes(ISO_8859_1),
+            StandardOpenOption.WRITE);
+      } else if (file.toString().contains(part)) {
+        Files.delete(file);
+        awaitOutOfOrder(master);
+      }
+    }
+
+    Throwable refusal =
+        catchThrowable(
+            () -> {
+              for (int i = 0; i < 300; i++) {
+                put(
+                    registrar,
+                    new Note(i % 2 == 0 ? "a" : "z", i + "x".repeat(200_000)),
+                    acknowledged);
+              }
+            });
+
+    if (changesAByte) {
+      assertThat(refusal).isInstanceOf(RegistrarException.class);
+      await()
+          .during(Duration.ofSeconds(2))
+          .atMost(LONG)
+          .until(
+              () -> master.health().explanation().contains(".sst has been emptied or overwritten"));
+    }
+    assertThat(master.ended()).isNotDone();
+    assertThat(master.lastCopy().orElseThrow().registry().all(Note.TYPE))
+        .containsExactlyInAnyOrderElementsOf(acknowledged.values());
+  }
+
+  record Note(String id, String text) {
+    static final RecordType<Note> TYPE = RecordType.json("note", Note.class, Note::id);
+  }
+
+  private static void put(Registrar registrar, Note note, Map<String, Note> acknowledged)
+      throws Exception {
+    registrar
+        .applyAndWait(
+            edit -> {
+              edit.put(Note.TYPE, note);
+              return true;
+            })
+        .result();
+    acknowledged.put(note.id(), note);
   }
 
   @Test

@@ -102,7 +102,7 @@ class EmptiedFilesTest {
 
   @Tag("slow")
   @ParameterizedTest
-  @ValueSource(strings = {"log", "java", "auto"})
+  @ValueSource(strings = {"log", "java", "native"})
   void aLoadThatRollsAndCompactsRaisesNoAlarm(String kind) throws Exception {
     AtomicBoolean done = new AtomicBoolean();
     List<CompletableFuture<Optional<Path>>> checks;

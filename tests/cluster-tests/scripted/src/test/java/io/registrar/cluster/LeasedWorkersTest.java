@@ -58,7 +58,10 @@ class LeasedWorkersTest {
   @Test
   void onTheLog() throws Exception {
     String members = new Ports().members(3);
-    storage = i -> List.of("replicated_log", "log_members=" + members, "log_replica_id=" + (i + 1));
+    storage =
+        i ->
+            List.of(
+                "registry=replicated_log", "log_members=" + members, "log_replica_id=" + (i + 1));
     throughAllFaults();
   }
 
@@ -69,7 +72,7 @@ class LeasedWorkersTest {
       storage =
           i ->
               List.of(
-                  "jdbc",
+                  "registry=jdbc",
                   "jdbc_url=" + url,
                   "jdbc_user=" + server.user(),
                   "jdbc_password_file=" + server.passwordFile());
@@ -168,7 +171,8 @@ class LeasedWorkersTest {
 
   private void start(int index) throws Exception {
     List<String> arguments = new ArrayList<>(storage.apply(index));
-    arguments.addAll(1, List.of(work.resolve("m" + index).toString(), "port=" + ports.get(index)));
+    arguments.addAll(List.of("work_dir=" + work.resolve("m" + index), "port=" + ports.get(index)));
+    arguments.replaceAll(flag -> "--" + flag);
     Class<?> main = Class.forName("io.registrar.example.scheduler.Main");
     masters[index] = ChildJvm.start(main, Duration.ofMinutes(20), List.of("-Xmx128m"), arguments);
   }

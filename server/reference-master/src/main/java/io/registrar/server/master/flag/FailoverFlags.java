@@ -1,10 +1,11 @@
 package io.registrar.server.master.flag;
 
-import io.registrar.admin.internal.config.AccessFlags;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.failover.RateLimit;
 import io.registrar.failover.RemovalShare;
+import io.registrar.leader.internal.flag.FlagTexts;
 import io.registrar.spi.StorageOption;
+import io.registrar.spi.internal.OptionTexts;
 import java.time.Duration;
 import java.util.List;
 
@@ -45,7 +46,7 @@ final class FailoverFlags {
               Integer.MAX_VALUE)
           .orElse("102400");
   static final StorageOption<Boolean> STRICT =
-      AccessFlags.flag(
+      OptionTexts.flag(
           "registry_strict",
           "Refuse unknown agents until an operator admits them with POST /agents/{id}/admit.");
 

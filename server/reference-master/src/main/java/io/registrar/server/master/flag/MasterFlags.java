@@ -1,22 +1,31 @@
 package io.registrar.server.master.flag;
 
+import static io.registrar.leader.internal.flag.ElectorOptions.AUDIT_RETENTION;
+import static io.registrar.leader.internal.flag.ElectorOptions.COPY_AGE;
+import static io.registrar.leader.internal.flag.ElectorOptions.CRASH_DETECTION;
+import static io.registrar.leader.internal.flag.ElectorOptions.FETCH_TIMEOUT;
+import static io.registrar.leader.internal.flag.ElectorOptions.NEVER_LEAD;
+import static io.registrar.leader.internal.flag.ElectorOptions.OPERATION_LIMIT;
+import static io.registrar.leader.internal.flag.ElectorOptions.QUEUE_CAPACITY;
+import static io.registrar.leader.internal.flag.ElectorOptions.REGISTRY_NAME;
+import static io.registrar.leader.internal.flag.ElectorOptions.SET_ASIDE;
+import static io.registrar.leader.internal.flag.ElectorOptions.STORE_TIMEOUT;
+
 import io.registrar.admin.internal.config.AccessFlags;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.admin.internal.config.LogLevel;
 import io.registrar.admin.internal.config.RetentionFlags;
 import io.registrar.failover.FailoverOptions;
+import io.registrar.leader.AfterLostLead;
+import io.registrar.leader.internal.flag.ElectorOptions;
+import io.registrar.leader.internal.flag.FlagTexts;
 import io.registrar.operation.RegisterAgent;
-import io.registrar.spi.RecordKey;
-import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,97 +34,52 @@ import java.util.stream.Stream;
  * @param storage which kind of storage
  * @param settings what to open in it
  * @param workDirectory where the master keeps its files
- * @param fetchTimeout how long recovery may take without progress
- * @param storeTimeout how long one commit may take
- * @param operationLimit how long an operation may block before the leader gives up the lead
- * @param queueCapacity the maximum number of queued operations
  * @param failover how to handle agents that do not re-register
  * @param unknownAgents what is done with an agent that the registry does not know
- * @param election the leader election settings
+ * @param elector the elector's own options
  * @param logLevel how much to log
- * @param setAside records to set aside if they are unreadable
- * @param decisionsKept the minimum retention of decisions in the history
  * @param admin the HTTP port, its access control, and the backups
  */
 public record MasterFlags(
     StorageProvider storage,
     StorageSettings settings,
     WorkDirectory workDirectory,
-    Duration fetchTimeout,
-    Duration storeTimeout,
-    Optional<Duration> operationLimit,
-    int queueCapacity,
     FailoverOptions failover,
     RegisterAgent.Unknown unknownAgents,
-    ElectionFlags election,
+    ElectorOptions elector,
     LogLevel logLevel,
-    Set<RecordKey> setAside,
-    Duration decisionsKept,
     AdminSettings admin) {
 
-  static final StorageOption<String> REGISTRY =
-      StorageOption.text("registry", "NAME", "The storage that holds the registry.")
-          .orElse("replicated_log");
-  static final StorageOption<Path> WORK_DIR =
-      StorageOption.path(
-          "work_dir",
-          "Directory for the master's files, created if missing. Required for a durable"
-              + " storage.");
-  static final StorageOption<RegistryName> REGISTRY_NAME =
-      StorageOption.of(
-              "registry_name",
-              "NAME",
-              "Name of the registry within the storage.",
-              RegistryName::new)
-          .orElse(RegistryName.DEFAULT.text());
-  static final StorageOption<Duration> FETCH_TIMEOUT =
-      StorageOption.duration(
-              "registry_fetch_timeout",
-              "How long opening the storage may take, and recovery may run without progress.")
-          .orElse("1mins");
-  static final StorageOption<Duration> STORE_TIMEOUT =
-      StorageOption.duration("registry_store_timeout", "How long one commit may take.")
-          .orElse("20secs");
-  static final StorageOption<Duration> OPERATION_LIMIT =
-      StorageOption.duration(
-          "registry_operation_limit",
-          "How long one operation may block before the leader gives up the lead.");
-  static final StorageOption<Integer> QUEUE_CAPACITY =
-      StorageOption.integer(
-              "registry_queue_capacity",
-              "Maximum number of queued operations; further requests get 503.",
-              1,
-              10_000_000)
-          .orElse("10000");
-  static final StorageOption<Set<RecordKey>> SET_ASIDE =
-      StorageOption.of(
-          "registry_set_aside",
-          "KIND/ID,...",
-          "Records to set aside, not delete, if this master cannot read them.",
-          RecordNames::read);
-  static final StorageOption<Duration> AUDIT_RETENTION =
-      StorageOption.duration(
-              "audit_retention",
-              "Minimum time for which the history keeps operator and policy decisions.")
-          .orElse("90days");
+  static final StorageOption<String> REGISTRY = FlagTexts.REGISTRY.orElse("replicated_log");
+
+  static final StorageOption<AfterLostLead> AFTER_LOST_LEAD =
+      ElectorOptions.AFTER_LOST_LEAD.orElse("exit");
   static final StorageOption<LogLevel> LOG_LEVEL =
       StorageOption.choice("log_level", "Level of the log on standard error.", LogLevel.class)
           .orElse("info");
-  static final StorageOption<Path> FLAGS_FILE =
-      StorageOption.path("flags_file", "File with one name=value per line; # starts a comment.");
 
   static final List<StorageOption<?>> OPTIONS =
       Stream.of(
-              List.of(REGISTRY, WORK_DIR, REGISTRY_NAME),
+              List.of(REGISTRY, FlagTexts.WORK_DIR, REGISTRY_NAME),
               ListenFlags.OPTIONS,
-              ElectionFlags.OPTIONS,
+              List.of(COPY_AGE, AFTER_LOST_LEAD, CRASH_DETECTION, NEVER_LEAD),
               AccessFlags.OPTIONS,
               List.of(FETCH_TIMEOUT, STORE_TIMEOUT, OPERATION_LIMIT, QUEUE_CAPACITY, SET_ASIDE),
               FailoverFlags.OPTIONS,
               RetentionFlags.OPTIONS,
-              List.of(AUDIT_RETENTION, LOG_LEVEL, FLAGS_FILE))
+              List.of(AUDIT_RETENTION, LOG_LEVEL, FlagTexts.FLAGS_FILE))
           .<StorageOption<?>>flatMap(List::stream)
           .toList();
+
+  /** How long opening the storage may take. */
+  public Duration fetchTimeout() {
+    return elector.get(FETCH_TIMEOUT);
+  }
+
+  /** How long one commit may take. */
+  public Duration storeTimeout() {
+    return elector.get(STORE_TIMEOUT);
+  }
 
   /** Flags for the warm-up server: a free loopback port, open to every agent. */
   public MasterFlags forWarmUp() {
@@ -123,16 +87,10 @@ public record MasterFlags(
         storage,
         settings,
         workDirectory,
-        fetchTimeout,
-        storeTimeout,
-        operationLimit,
-        queueCapacity,
         failover,
         RegisterAgent.Unknown.ADMIT,
-        election,
+        elector,
         logLevel,
-        Set.of(),
-        decisionsKept,
         AdminSettings.FOR_WARM_UP);
   }
 }

@@ -7,6 +7,7 @@ import io.registrar.admin.internal.config.LogLevel;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.failover.RateLimit;
 import io.registrar.failover.RemovalShare;
+import io.registrar.leader.internal.flag.ElectorOptions;
 import io.registrar.memory.InMemoryStorageProvider;
 import io.registrar.operation.RegisterAgent;
 import io.registrar.spi.StorageCatalog;
@@ -40,7 +41,7 @@ class FlagReaderTest {
     assertThat(flags.admin().listen().port()).isEqualTo(5050);
     assertThat(flags.fetchTimeout()).isEqualTo(Duration.ofMinutes(1));
     assertThat(flags.storeTimeout()).isEqualTo(Duration.ofSeconds(20));
-    assertThat(flags.operationLimit()).isEmpty();
+    assertThat(flags.elector().find(ElectorOptions.OPERATION_LIMIT)).isEmpty();
     assertThat(flags.settings().registry().text()).isEqualTo("registry");
     assertThat(flags.workDirectory()).isInstanceOf(WorkDirectory.Temporary.class);
     assertThat(flags.logLevel()).isEqualTo(LogLevel.INFO);
@@ -91,7 +92,10 @@ class FlagReaderTest {
 
   @Test
   void theOperationLimitIsParsed() throws UsageException {
-    assertThat(read("--registry=in_memory", "--registry_operation_limit=1mins").operationLimit())
+    assertThat(
+            read("--registry=in_memory", "--registry_operation_limit=1mins")
+                .elector()
+                .find(ElectorOptions.OPERATION_LIMIT))
         .contains(Duration.ofMinutes(1));
   }
 
@@ -164,7 +168,7 @@ class FlagReaderTest {
       delimiter = '|',
       value = {
         "--registry=oracle      | 'oracle' on the class path: check the name, or add that storage's jar; there are: in_memory, sharded",
-        "--regstry=in_memory    | unknown flag '--regstry=in_memory'",
+        "--regstry=in_memory    | unknown flag '--regstry=in_memory'; did you mean --registry?",
         "stray                  | unknown flag 'stray'",
         "--port=http            | --port: a whole number from 0 to 65535 is needed; got 'http'",
         "--port=65536           | got '65536'",

@@ -22,7 +22,7 @@ class MasterDocsTest {
   private static final Pattern STATUS = Pattern.compile("(?m)^  (\\d+)  (.*)$");
 
   private final StorageCatalog catalog = StorageCatalog.discover();
-  private final String help = HelpText.of(catalog).replace("\n      ", " ");
+  private final String help = new FlagReader(catalog).help().replace("\n      ", " ");
 
   @Test
   void theHelpHasEveryFlagAndTheTableQuotesIt() throws IOException {

@@ -35,10 +35,12 @@ import org.junit.jupiter.api.io.TempDir;
  * start has every acknowledged write, and no refused one. No thread spins, and no thread or open
  * file outlives the elector.
  *
+ * <p>With {@code -Dio.pairs}, a second call fails while the master handles the first. The native
+ * engine is known to fail some of those cases, so choose others with {@code -Dio.setUps}.
+ *
  * <p>{@code -Dio.atOnce} sets how many cases run side by side (24). The library cannot fail a store
  * into mapped memory, {@code fstat}, or the {@code fread} of native LevelDB. It fails a {@code
- * close} only if the file was open for writing. No case has two separate faults, or a power loss
- * after an error.
+ * close} only if the file was open for writing. No case has a power loss after an error.
  */
 @Tag("long")
 class AllIoErrorsTest {
@@ -48,7 +50,9 @@ class AllIoErrorsTest {
     Bench bench = new Bench(directory);
     Map<Site, Integer> sites = withoutRepeats(bench.survey(setUps()));
     List<Case> all = new ArrayList<>();
-    sites.forEach((site, calls) -> all.addAll(Case.allAt(site, calls)));
+    boolean pairs = Boolean.getBoolean("io.pairs");
+    sites.forEach(
+        (site, calls) -> all.addAll(pairs ? Case.pairsAt(site, calls) : Case.allAt(site, calls)));
     // This also mixes the cases that compute with those that wait.
     Collections.shuffle(all, new Random(ThisRun.seed(1)));
     Map<String, Integer> byCall = new TreeMap<>();
@@ -78,7 +82,9 @@ class AllIoErrorsTest {
     for (Site site : sites.keySet()) {
       // A segment also takes snapshots, so it is failed in both.
       if (site.phase() == Phase.COMMIT && !site.file().contains("segment")) {
-        kept.remove(new Site(site.setUp(), Phase.BULK, site.call(), site.file(), site.thread()));
+        for (Phase large : List.of(Phase.BULK, Phase.AGED)) {
+          kept.remove(new Site(site.setUp(), large, site.call(), site.file(), site.thread()));
+        }
       }
     }
     return kept;

@@ -116,7 +116,11 @@ final class Bench {
   static void requireNone(List<Verdict> verdicts, Predicate<Verdict> wrong) {
     Map<Verdict.Outcome, Integer> outcomes = new TreeMap<>();
     verdicts.forEach(it -> outcomes.merge(it.outcome(), 1, Integer::sum));
-    System.out.println(verdicts.size() + " cases: " + outcomes);
+    long pairs =
+        verdicts.stream()
+            .filter(it -> it.tried().spread().isPair() && it.failedCalls() > 1)
+            .count();
+    System.out.println(verdicts.size() + " cases, " + pairs + " with both of a pair: " + outcomes);
     List<String> failed = verdicts.stream().filter(wrong).map(Verdict::toString).toList();
     if (!failed.isEmpty()) {
       throw new AssertionError(

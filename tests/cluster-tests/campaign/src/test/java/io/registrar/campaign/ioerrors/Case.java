@@ -2,9 +2,10 @@ package io.registrar.campaign.ioerrors;
 
 import io.registrar.leader.AfterLostLead;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * One fault in one life. Its text is what {@code -Dio.case} takes.
+ * One fault, or a pair of them, in one life. Its text is what {@code -Dio.case} takes.
  *
  * @param skip how many calls at the site pass first
  */
@@ -14,7 +15,19 @@ record Case(AfterLostLead after, Errno error, Spread spread, int skip, Site site
     /** Nothing. */
     ONCE,
     /** For a few seconds, every call on the disk that the error can hit. */
-    LASTING
+    LASTING,
+    /** The next call of the same thread, which is then handling the first failure. */
+    THEN_1,
+    THEN_2,
+    THEN_3,
+    /** A later call of any thread, as of the one that closes the storage or opens it again. */
+    ANYWHERE_2,
+    ANYWHERE_8,
+    ANYWHERE_32;
+
+    boolean isPair() {
+      return this != ONCE && this != LASTING;
+    }
   }
 
   static Case parse(String text) {
@@ -38,6 +51,16 @@ record Case(AfterLostLead after, Errno error, Spread spread, int skip, Site site
             new Case(AfterLostLead.EXIT, likely, Spread.LASTING, 0, site));
     // Three members cost the most, and a log of one has nearly all their sites.
     return site.setUp().masters() > 1 ? all.subList(0, 2) : all;
+  }
+
+  /** One case for each second fault. */
+  static List<Case> pairsAt(Site site, int calls) {
+    return Stream.of(Spread.values())
+        .filter(Spread::isPair)
+        .map(
+            it ->
+                new Case(AfterLostLead.STANDBY, Errno.EIO, it, it.ordinal() % 2 * calls / 2, site))
+        .toList();
   }
 
   @Override

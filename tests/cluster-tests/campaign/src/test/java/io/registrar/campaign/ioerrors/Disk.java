@@ -17,6 +17,17 @@ record Disk(Path home) {
     return directory().resolve("registry.leveldb/registry.db");
   }
 
+  /** Without the zeros that the native engine allocates ahead. */
+  int manifestBytes() throws IOException {
+    String name = Files.readString(levelDb().resolve("CURRENT")).strip();
+    byte[] manifest = Files.readAllBytes(levelDb().resolve(name));
+    int end = manifest.length;
+    while (end > 0 && manifest[end - 1] == 0) {
+      end--;
+    }
+    return end;
+  }
+
   void beginTrace() throws IOException {
     Files.createFile(home.resolve("trace"));
   }

@@ -15,6 +15,10 @@ import java.util.concurrent.CompletionException;
 /** Writes records, and remembers what the writer was told. */
 final class Ledger {
   private static final int ID_BYTES = 16;
+  private static final int MOST_ID_BYTES = 512;
+
+  /** Long and last in the order, so that LevelDB's manifest names it for most tables. */
+  private static final String LARGE = "z".repeat(500);
 
   record Item(String id, int bytes) {}
 
@@ -27,7 +31,8 @@ final class Ledger {
 
     @Override
     public Item decode(byte[] bytes) {
-      return new Item(new String(bytes, 0, ID_BYTES, UTF_8).trim(), bytes.length);
+      return new Item(
+          new String(bytes, 0, Math.min(bytes.length, MOST_ID_BYTES), UTF_8).trim(), bytes.length);
     }
   }
 
@@ -48,7 +53,7 @@ final class Ledger {
               edit -> {
                 edit.put(ITEM, new Item(id, ID_BYTES));
                 if (largeBytes > 0) {
-                  edit.put(ITEM, new Item("large" + number % 2, largeBytes + number));
+                  edit.put(ITEM, new Item(LARGE + number % 2, largeBytes + number));
                 }
                 return id;
               })

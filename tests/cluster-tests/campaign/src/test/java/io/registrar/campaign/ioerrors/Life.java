@@ -15,6 +15,8 @@ import java.util.Map;
 record Life(SetUp setUp, Masters masters, Disk disk) {
   private static final int START_SECONDS = 120;
   private static final int LARGE_BYTES = 900_000;
+  private static final int AGED_BYTES = 62 << 10;
+  private static final int MOST_AGING_WRITES = 2_000;
 
   /** Lives, on a sound disk, through all that comes before the phase. */
   void leadUpTo(Phase phase) throws IOException {
@@ -34,8 +36,21 @@ record Life(SetUp setUp, Masters masters, Disk disk) {
     if (phase == Phase.RESTART) {
       live(Phase.CLOSE);
     }
+    if (phase == Phase.AGED) {
+      age();
+    }
     if (phase == Phase.TWO_LOGS) {
       leaveTwoLogs();
+    }
+  }
+
+  /** The manifest names the first and the last key of each table, so long keys fill it soon. */
+  private void age() throws IOException {
+    for (int i = 0; i < MOST_AGING_WRITES && disk.manifestBytes() < AGED_BYTES; i++) {
+      masters.write(LARGE_BYTES);
+    }
+    if (disk.manifestBytes() < AGED_BYTES) {
+      throw new IllegalStateException("the manifest has only " + disk.manifestBytes() + " bytes");
     }
   }
 
@@ -71,7 +86,7 @@ record Life(SetUp setUp, Masters masters, Disk disk) {
         Waits.within(2, disk::hasStruck);
       }
       case IDLE -> Waits.within(6, disk::hasStruck);
-      case BULK -> {
+      case BULK, AGED -> {
         for (int i = 0; i < setUp.largeWrites() && !disk.hasStruck(); i++) {
           masters.write(LARGE_BYTES);
           Waits.pause(250);

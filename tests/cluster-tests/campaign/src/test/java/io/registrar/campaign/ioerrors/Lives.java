@@ -80,7 +80,7 @@ final class Lives {
           e instanceof TimeoutException
               ? "it hangs at " + List.of(thread.getStackTrace())
               : "it throws " + e.getCause() + " at " + List.of(e.getCause().getStackTrace());
-      print(new Verdict(Case.parse(line), Verdict.Outcome.STUCK, what).line());
+      print(new Verdict(Case.parse(line), Verdict.Outcome.STUCK, 0, what).line());
     }
     return null;
   }

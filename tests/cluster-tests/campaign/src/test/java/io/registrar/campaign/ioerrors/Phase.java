@@ -10,6 +10,8 @@ enum Phase {
   IDLE,
   /** Enough large writes for snapshots and compactions. */
   BULK,
+  /** The same on a LevelDB with several levels, whose manifest passes 64 KiB meanwhile. */
+  AGED,
   /** The start of one member of three, which has missed such writes. */
   CATCH_UP,
   CLOSE,
@@ -19,13 +21,14 @@ enum Phase {
   TWO_LOGS;
 
   boolean isRunning() {
-    return this == COMMIT || this == IDLE || this == BULK;
+    return this == COMMIT || this == IDLE || this == BULK || this == AGED;
   }
 
   boolean occursIn(SetUp setUp) {
     return switch (this) {
       case CATCH_UP -> setUp.masters() > 1;
       case TWO_LOGS -> setUp.isLevelDb();
+      case AGED -> setUp == SetUp.JAVA; // the native engine is known to fail it
       default -> true;
     };
   }

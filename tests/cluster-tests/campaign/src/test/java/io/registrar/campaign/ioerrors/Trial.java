@@ -71,8 +71,9 @@ final class Trial {
     if (!violations.isEmpty() && violations.equals(doubtful)) {
       outcome = Outcome.TOO_BUSY;
     }
+    int failedCalls = disk.hasStruck() ? disk.failedCalls() : 0;
     return new Verdict(
-        fault, outcome, String.join("; ", violations).replace(disk.home() + "/", ""));
+        fault, outcome, failedCalls, String.join("; ", violations).replace(disk.home() + "/", ""));
   }
 
   /** Returns with the disk sound again; false if no call has failed. */
@@ -83,9 +84,19 @@ final class Trial {
     life.live(fault.site().phase());
     if (Waits.within(lingerSeconds, disk::hasStruck) && fault.spread() == Case.Spread.LASTING) {
       letItLast();
+    } else if (disk.hasStruck() && fault.spread().isPair()) {
+      awaitTheSecond();
     }
     disk.lift();
     return disk.hasStruck();
+  }
+
+  /** A write lets a master that has failed in the background close its storage, and open it. */
+  private void awaitTheSecond() throws IOException {
+    for (int i = 0; i < 12 && disk.failedCalls() < 2; i++) {
+      masters.write();
+      Waits.pause(250);
+    }
   }
 
   /** The master meets the failing disk first idle, and then with a writer. */

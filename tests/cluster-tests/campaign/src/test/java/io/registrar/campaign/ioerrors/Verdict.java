@@ -5,7 +5,7 @@ package io.registrar.campaign.ioerrors;
  *
  * @param violations how it broke the rule; empty if it did not
  */
-record Verdict(Case tried, Outcome outcome, String violations) {
+record Verdict(Case tried, Outcome outcome, int failedCalls, String violations) {
   /** What the master did after the fault. */
   enum Outcome {
     /** The call was not made in this life. */
@@ -20,12 +20,13 @@ record Verdict(Case tried, Outcome outcome, String violations) {
   }
 
   static Verdict parse(String line) {
-    String[] parts = line.split("[|]", 3);
-    return new Verdict(Case.parse(parts[0]), Outcome.valueOf(parts[1]), parts[2]);
+    String[] parts = line.split("[|]", 4);
+    return new Verdict(
+        Case.parse(parts[0]), Outcome.valueOf(parts[1]), Integer.parseInt(parts[2]), parts[3]);
   }
 
   String line() {
-    return tried + "|" + outcome + "|" + violations.replace('\n', ' ');
+    return tried + "|" + outcome + "|" + failedCalls + "|" + violations.replace('\n', ' ');
   }
 
   boolean breaksTheRule() {

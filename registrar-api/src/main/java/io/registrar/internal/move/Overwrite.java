@@ -1,0 +1,111 @@
+package io.registrar.internal.move;
+
+import io.registrar.RegistryImport;
+import io.registrar.RegistryLoss;
+import io.registrar.RegistryState;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.spi.Batch;
+import io.registrar.spi.Floor;
+import io.registrar.spi.Header;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Empties a storage for an import that replaces its registry. The first deletion commits together
+ * with the new registry's header, which no master leads, and which names the loss of the former.
+ *
+ * @param registry the id of the former registry
+ */
+public record Overwrite(Storage target, String registry, Duration timeout) {
+  private static final String OWNER = "a restore in place";
+
+  /** Within every storage's limits, even with the longest ids. */
+  private static final int DELETED_AT_ONCE = 500;
+
+  /** What is lost as things stand. Fences nobody. */
+  public RegistryLoss loss() throws StorageException {
+    try (Snapshot found = target.read(timeout)) {
+      return lossIn(found);
+    }
+  }
+
+  private RegistryLoss lossIn(Snapshot found) throws IncompatibleException {
+    RegistryHeader there = RegistryHeader.of(found.header());
+    if (!there.registry().equals(registry)) {
+      return there.lossOf(registry).orElseThrow(() -> another(there));
+    }
+    there.requireKnownLevel();
+    if (there.state() != RegistryState.ACTIVE) {
+      throw new IncompatibleException(there.inactivity() + ", so it cannot be overwritten");
+    }
+    return new RegistryLoss(registry, found.epoch(), found.version() + there.tokenOffset());
+  }
+
+  private IncompatibleException another(RegistryHeader there) {
+    return new IncompatibleException(
+        "the target holds the registry "
+            + there.registry()
+            + ", and not "
+            + registry
+            + "; nothing was changed");
+  }
+
+  /**
+   * Deletes all records, unless the former registry has been replaced completely.
+   *
+   * @param next the new registry's first header
+   * @return the loss, which the import must accept
+   */
+  public RegistryLoss empty(RegistryHeader next, Header unknownFields, RegistryImport.Keeper keeper)
+      throws StorageException, IOException {
+    try (Snapshot found = target.read(timeout)) {
+      if (isReplaced(found)) {
+        return lossIn(found);
+      }
+    }
+    try (StorageSession session = target.acquire(OWNER, Floor.NONE, timeout)) {
+      RegistryLoss loss;
+      RegistryHeader there;
+      try (Snapshot former = session.snapshot()) {
+        loss = lossIn(former);
+        if (isReplaced(former)) {
+          return loss;
+        }
+        there = RegistryHeader.of(former.header());
+        if (there.registry().equals(registry)) {
+          keeper.keep(former);
+        }
+      }
+      deleteAll(session, next.withLossesOf(there).accepting(loss, 0).write(unknownFields));
+      return loss;
+    }
+  }
+
+  private boolean isReplaced(Snapshot found) throws IncompatibleException {
+    RegistryHeader there = RegistryHeader.of(found.header());
+    return !there.registry().equals(registry) && there.state() != RegistryState.IMPORTING;
+  }
+
+  private void deleteAll(StorageSession session, Header header) throws StorageException {
+    List<RecordKey> keys = new ArrayList<>();
+    try (Snapshot all = target.read(timeout)) {
+      for (var next = all.next(); next.isPresent(); next = all.next()) {
+        keys.add(next.get().key());
+      }
+    }
+    keys.add(RegistryHeader.NO_RECORD); // so that the header commits in any case
+    for (int from = 0; from < keys.size(); from += DELETED_AT_ONCE) {
+      Batch.Builder batch = Batch.of(header);
+      keys.subList(from, Math.min(keys.size(), from + DELETED_AT_ONCE)).forEach(batch::delete);
+      session.commit(batch.build(), timeout);
+    }
+  }
+}

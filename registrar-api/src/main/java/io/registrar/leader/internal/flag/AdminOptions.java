@@ -1,0 +1,28 @@
+package io.registrar.leader.internal.flag;
+
+import io.registrar.spi.StorageOption;
+import java.util.List;
+
+/**
+ * The options of the admin port. Its module offers them as a service, if it is on the class path.
+ */
+public interface AdminOptions {
+  String PREFIX = "admin_";
+
+  List<StorageOption<?>> all();
+
+  /** One of them under the name of its flag. */
+  static StorageOption<?> asFlag(StorageOption<?> option) {
+    return StorageOption.of(
+        PREFIX + option.name(),
+        option.placeholder(),
+        option.description(),
+        text -> {
+          try {
+            return option.read(text);
+          } catch (IllegalArgumentException named) {
+            throw named.getCause() instanceof IllegalArgumentException why ? why : named;
+          }
+        });
+  }
+}

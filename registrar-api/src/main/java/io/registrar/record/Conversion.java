@@ -1,0 +1,112 @@
+package io.registrar.record;
+
+import io.registrar.internal.DecodingFailure;
+import io.registrar.spi.StoredRecord;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+/** What a program's migrations make of one record. Thread-safe. */
+final class Conversion {
+  final List<Migration> migrations;
+  final int newest;
+  private final List<RecordType<?>> types;
+  private final Executor watched;
+  private final EntryDecoder decoder;
+  private final Set<Migration.Step<?, ?>> provenPure = ConcurrentHashMap.newKeySet();
+
+  Conversion(List<Migration> migrations, List<RecordType<?>> types, Executor watched) {
+    this.migrations = migrations;
+    this.newest = Migrator.newest(migrations);
+    this.types = types;
+    this.watched = watched;
+    this.decoder = new EntryDecoder(types, watched);
+  }
+
+  /** Why a record cannot be converted. The words quote no value. */
+  static DecodingFailure failure(String why) {
+    return new DecodingFailure("a record", why);
+  }
+
+  /** The steps of the migrations after one number and up to another, in their order. */
+  Stream<Migration.Step<?, ?>> steps(int after, int upTo) {
+    return migrations.stream()
+        .filter(it -> it.number() > after && it.number() <= upTo)
+        .flatMap(it -> it.steps.stream());
+  }
+
+  /** The kinds that those steps convert, sorted. */
+  List<String> sources(int after, int upTo) {
+    return steps(after, upTo).map(step -> step.from().kind()).distinct().sorted().toList();
+  }
+
+  /**
+   * The records that take this one's place.
+   *
+   * @throws DecodingFailure if it cannot be converted
+   */
+  List<RecordEntry> of(RecordEntry entry, int after, int upTo) {
+    for (Migration migration : migrations) {
+      if (migration.number() > after && migration.number() <= upTo) {
+        List<RecordEntry> results = new ArrayList<>();
+        for (Migration.Step<?, ?> step : migration.steps) {
+          if (step.from().kind().equals(entry.key().kind())) {
+            watched.execute(() -> results.add(apply(migration, step, entry)));
+          }
+        }
+        if (!results.isEmpty()) {
+          return results.stream()
+              .flatMap(result -> of(result, migration.number(), upTo).stream())
+              .toList();
+        }
+      }
+    }
+    return List.of(entry);
+  }
+
+  private <A, B> RecordEntry apply(Migration of, Migration.Step<A, B> step, RecordEntry entry) {
+    try {
+      RecordEntry result = result(step, entry);
+      if (!provenPure.contains(step)) {
+        if (!result.isSame(result(step, entry))) {
+          throw failure("it gives another result each time; use no clock and nothing random");
+        }
+        provenPure.add(step);
+      }
+      // An entry keeps its decoded value, which must be of the registered type.
+      String kind = result.key().kind();
+      StoredRecord bytes = new StoredRecord(result.key(), result.bytes());
+      if (of.number() < newest && sources(of.number(), newest).contains(kind)) {
+        return RecordEntry.of(bytes);
+      }
+      return types.contains(step.to()) ? result : decoder.decode(bytes);
+    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+      throw failure(of + " cannot convert it: " + DecodingFailure.causeOf(e));
+    }
+  }
+
+  private static <A, B> RecordEntry result(Migration.Step<A, B> step, RecordEntry entry) {
+    B value = step.function().apply(readWhole(step.from(), entry));
+    if (value == null) {
+      throw failure("its function gave null");
+    }
+    return RecordEntry.of(step.to().keyOf(value), step.to(), value, null);
+  }
+
+  /** The former bytes will be gone, so whatever their type overlooks would be lost for good. */
+  private static <A> A readWhole(RecordType<A> type, RecordEntry entry) {
+    A value = type.decode(entry.bytes());
+    if (!type.isKeyOf(value, entry.key())) {
+      throw failure("the former type gives it another id");
+    }
+    if (!Arrays.equals(type.encode(value, null), entry.bytes())
+        && !StoredFields.areKnownTo(type.codec(), entry.bytes())) {
+      throw failure("the former type must have every stored field, also those that you drop");
+    }
+    return value;
+  }
+}

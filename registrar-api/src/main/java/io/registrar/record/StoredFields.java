@@ -1,0 +1,27 @@
+package io.registrar.record;
+
+import io.registrar.record.internal.json.MisnamedFields;
+
+/**
+ * [Internal] Compares the fields of a stored value with those of a class.
+ *
+ * @hidden
+ */
+public final class StoredFields {
+  private StoredFields() {}
+
+  /**
+   * Reads a value as a master does, which checks more than the codec.
+   *
+   * @throws IllegalArgumentException if it is none of this type
+   */
+  public static <V> V read(RecordType<V> type, byte[] stored) {
+    return type.decode(stored);
+  }
+
+  /** Whether a {@link JsonCodec} has a name or an alias for each. True for any other codec. */
+  public static boolean areKnownTo(Codec<?> codec, byte[] stored) {
+    return !(codec instanceof JsonCodec)
+        || !MisnamedFields.meetsUnknownField(() -> codec.decode(stored));
+  }
+}

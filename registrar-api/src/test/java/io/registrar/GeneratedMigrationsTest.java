@@ -1,0 +1,171 @@
+package io.registrar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.registrar.fixture.junit.ThisRun;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.memory.InMemoryStorage;
+import io.registrar.record.MasterInfo;
+import io.registrar.record.Migration;
+import io.registrar.record.RecordType;
+import io.registrar.record.Registry;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Generates migrations, cuts their conversion off after every commit, and compares what readers see
+ * with a plain function's result. {@code -Dtest.cases=N} runs more seeds.
+ */
+class GeneratedMigrationsTest {
+  private static final int RECORDS = 40;
+
+  /** So that a conversion takes several commits. */
+  private static final String PADDING = "x".repeat(20_000);
+
+  /**
+   * The trail shows each conversion that a record has had, so one too many or too few stands out.
+   */
+  record Item(int number, String trail, String padding) {}
+
+  private static final Map<String, RecordType<Item>> TYPES = new TreeMap<>();
+
+  static {
+    for (String kind : List.of("a", "b", "c", "d", "e", "f", "g", "h")) {
+      TYPES.put(kind, RecordType.json(kind, Item.class, it -> Integer.toString(it.number())));
+    }
+  }
+
+  private record Step(String from, String to, UnaryOperator<Item> function) {}
+
+  private final List<Migration> migrations = new ArrayList<>();
+
+  /** By the number of migrations, the records by kind, each as its number and trail. */
+  private final List<Map<String, List<Item>>> expected = new ArrayList<>();
+
+  static IntStream seeds() {
+    return IntStream.range(0, ThisRun.cases(8));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void everyStateShowsTheFinalRecords(int seed) throws Exception {
+    Random random = new Random(seed);
+    Map<String, List<Item>> first = new TreeMap<>();
+    for (String kind : List.of("c", "f")) {
+      first.put(
+          kind, IntStream.range(0, RECORDS).mapToObj(i -> new Item(i, kind, PADDING)).toList());
+    }
+    expected.add(first);
+    for (int number = 1; number <= 3; number++) {
+      generate(number, random);
+    }
+    InMemoryStorage storage = new InMemoryStorage();
+    try (Registrar old = Registrar.recover(storage, options(0))) {
+      for (var kind : first.entrySet()) {
+        for (Item item : kind.getValue()) {
+          old.applyAndWait(
+                  edit -> {
+                    edit.put(TYPES.get(kind.getKey()), item);
+                    return true;
+                  })
+              .result();
+        }
+      }
+    }
+
+    int known = 1 + random.nextInt(3);
+    int cuts = 0;
+    for (; header(storage).migrated().done() < 3; cuts++) {
+      RegistrarOptions program = options(known);
+      assertThatThrownBy(() -> Registrar.recover(new CutOffStorage(storage, 1), program))
+          .hasMessageContaining("it was cut off");
+      for (int reader = known; reader <= 3; reader++) {
+        assertShows(new RegistryReader(storage, options(reader)).read(), reader);
+      }
+      assertThatThrownBy(() -> Registrar.recover(storage, options(0)))
+          .hasMessageContaining("knows no migration");
+      // A later program may take over in the middle.
+      boolean finished = header(storage).migrated().done() == known;
+      known = Math.min(3, known + (finished || random.nextInt(6) == 0 ? 1 : 0));
+    }
+
+    assertThat(cuts).isGreaterThan(2);
+    try (Registrar last = Registrar.recover(storage, options(3))) {
+      assertShows(last.registry(), 3);
+      assertThat(last.registry().records().kinds())
+          .noneMatch(it -> it.startsWith("registrar-parked"));
+    }
+  }
+
+  private void generate(int number, Random random) {
+    Map<String, List<Item>> before = expected.get(number - 1);
+    List<String> used = List.copyOf(before.keySet());
+    List<String> free = TYPES.keySet().stream().filter(it -> !used.contains(it)).toList();
+    String one = used.get(random.nextInt(used.size()));
+    String other = used.get((used.indexOf(one) + 1) % used.size());
+    String fresh = free.get(random.nextInt(free.size()));
+    int by = random.nextInt(1, RECORDS);
+    List<Step> steps =
+        switch (random.nextInt(5)) {
+          case 0 -> List.of(step(one, fresh, i -> i));
+          case 1 -> List.of(step(one, one, i -> (i + by) % RECORDS));
+          case 2 -> List.of(step(one, one, i -> RECORDS - 1 - i), step(one, fresh, i -> i));
+          case 3 -> List.of(step(one, one, i -> i ^ 1));
+          default -> List.of(step(one, other, i -> i), step(other, one, i -> (i + by) % RECORDS));
+        };
+    Migration migration = Migration.of(number, "generated");
+    Map<String, List<Item>> after = new TreeMap<>(before);
+    steps.forEach(step -> after.remove(step.from));
+    for (Step step : steps) {
+      migration = migration.convert(TYPES.get(step.from), TYPES.get(step.to), step.function);
+      after.put(step.to, before.get(step.from).stream().map(step.function).toList());
+    }
+    migrations.add(migration);
+    expected.add(after);
+  }
+
+  private static Step step(String from, String to, UnaryOperator<Integer> id) {
+    return new Step(
+        from, to, it -> new Item(id.apply(it.number), it.trail + it.number + to, it.padding));
+  }
+
+  private void assertShows(Registry registry, int migrated) {
+    TYPES.forEach(
+        (kind, type) ->
+            assertThat(registry.all(type).map(GeneratedMigrationsTest::brief))
+                .as("%s after %d migrations", kind, migrated)
+                .containsExactlyInAnyOrderElementsOf(
+                    expected.get(migrated).getOrDefault(kind, List.of()).stream()
+                        .map(GeneratedMigrationsTest::brief)
+                        .toList()));
+  }
+
+  private static String brief(Item item) {
+    return item.number + " " + item.trail + " " + item.padding.length();
+  }
+
+  private static RegistryHeader header(Storage storage) throws StorageException {
+    try (Snapshot snapshot = storage.read(Duration.ofMinutes(1))) {
+      return RegistryHeader.of(snapshot.header());
+    }
+  }
+
+  private RegistrarOptions options(int known) {
+    return RegistrarOptions.leading(new MasterInfo("m", "", "", ""))
+        .types(List.copyOf(TYPES.values()))
+        .migrations(migrations.subList(0, known))
+        .build();
+  }
+}
