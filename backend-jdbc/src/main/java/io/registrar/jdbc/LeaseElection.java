@@ -1,6 +1,5 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.TurnedAway;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
@@ -254,7 +253,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
       return connection.query(deadline, call);
     } catch (SQLException e) {
       StorageException failure = storage.failed(tried, deadline, e);
-      if (TurnedAway.explains(failure)) { // a candidate waits for a right that it lacks
+      if (failure.isTurnedAway()) { // a candidate waits for a right that it lacks
         database.renewPool();
         throw new UnavailableException(String.valueOf(failure.getMessage()), failure);
       }

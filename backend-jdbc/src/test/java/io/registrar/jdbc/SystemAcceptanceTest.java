@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.Principal;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.internal.ReplaceableServer;
-import io.registrar.internal.TurnedAway;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
 import io.registrar.operation.AdmitAgent;
@@ -15,6 +14,7 @@ import io.registrar.record.AgentInfo;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
@@ -113,7 +113,7 @@ class SystemAcceptanceTest {
         () -> accept(old, next, next, old), "comes first; only if it is the old primary, stop");
     assertThatThrownBy(() -> open(next))
         .isInstanceOf(IncompatibleException.class)
-        .matches(TurnedAway::explains, "lets an elector that reopens wait")
+        .matches(e -> ((StorageException) e).isTurnedAway(), "lets an elector that reopens wait")
         .hasMessageContaining("accept-system " + SYSTEM.get(old) + " " + SYSTEM.get(next));
   }
 

@@ -1,7 +1,7 @@
 package io.registrar.zookeeper;
 
 import io.registrar.disk.internal.SavedText;
-import io.registrar.internal.TurnedAway;
+import io.registrar.internal.UnreadableLoginException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,10 +47,10 @@ record DigestCredentials(String user, String password) {
       }
       return parse(SavedText.read(file).strip());
     } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "the credentials file " + file + " cannot be read: " + e, new TurnedAway(e));
+      throw new UnreadableLoginException(
+          "the credentials file " + file + " cannot be read: " + e, e);
     } catch (IllegalArgumentException e) { // as while the file is being rewritten
-      throw new IllegalArgumentException(e.getMessage(), new TurnedAway(e));
+      throw new UnreadableLoginException(String.valueOf(e.getMessage()), e);
     }
   }
 

@@ -1,7 +1,6 @@
 package io.registrar.zookeeper;
 
 import io.registrar.internal.DamageAdvice;
-import io.registrar.internal.TurnedAway;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
@@ -23,13 +22,14 @@ final class ZooKeeperFailures {
     return switch (code) {
       case NOAUTH, AUTHFAILED, INVALIDACL ->
           new IncompatibleException(
-              what
-                  + ": no permission for the ZooKeeper node "
-                  + path
-                  + " as "
-                  + ensemble.connection().identity()
-                  + ": check the credentials, and who owns the node",
-              turnedAway(code));
+                  what
+                      + ": no permission for the ZooKeeper node "
+                      + path
+                      + " as "
+                      + ensemble.connection().identity()
+                      + ": check the credentials, and who owns the node",
+                  KeeperException.create(code))
+              .asTurnedAway();
       case NONODE ->
           new DamagedException(
               DamageAdvice.restart(what + ": the ZooKeeper node " + path + " is missing"));
@@ -63,17 +63,14 @@ final class ZooKeeperFailures {
                   + " localSessionsEnabled=false, and restart them");
       case SESSIONCLOSEDREQUIRESASLAUTH ->
           new IncompatibleException(
-              what
-                  + ": the ZooKeeper servers require SASL authentication: pass a file with the"
-                  + " SASL settings as "
-                  + ensemble.connection().spelling().of("zk_client_config"),
-              turnedAway(code));
+                  what
+                      + ": the ZooKeeper servers require SASL authentication: pass a file with the"
+                      + " SASL settings as "
+                      + ensemble.connection().spelling().of("zk_client_config"),
+                  KeeperException.create(code))
+              .asTurnedAway();
       default -> new UnavailableException(what + ": ZooKeeper answered " + code + " for " + path);
     };
-  }
-
-  private static TurnedAway turnedAway(Code code) {
-    return new TurnedAway(KeeperException.create(code));
   }
 
   /** A request that changes nothing and got no answer in time. */

@@ -54,7 +54,7 @@ final class Exclusions {
           FILE + ": a line is 'test | reason | link', with an http link; got '" + line + "'");
     }
     String test = parts[0].strip();
-    if (ContractRules.tests().stream().noneMatch(rule -> rule.getName().equals(test))) {
+    if (RuleCatalogue.tests().stream().noneMatch(rule -> rule.getName().equals(test))) {
       throw new AssertionError(FILE + ": the kit has no test '" + test + "'");
     }
     reasons.put(test, parts[1].strip() + " (" + parts[2].strip() + ")");

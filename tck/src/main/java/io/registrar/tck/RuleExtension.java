@@ -37,7 +37,7 @@ final class RuleExtension implements BeforeAllCallback, AfterAllCallback, Invoca
     KitServices.missingFrom(RuleExtension.class.getClassLoader())
         .ifPresent(LoggerFactory.getLogger(test)::warn);
     List<String> tampered = new ArrayList<>();
-    for (Method rule : ContractRules.tests()) {
+    for (Method rule : RuleCatalogue.tests()) {
       try {
         Method actual = test.getMethod(rule.getName());
         if (!actual.equals(rule)) {

@@ -93,7 +93,7 @@ final class RunRecord {
         rest.append(result.rule()).append(' ').append(result.test()).append(why);
       }
     }
-    ContractRules.UNTESTED.forEach(
+    RuleCatalogue.UNTESTED.forEach(
         (rule, why) -> rest.append("\n  no test ").append(rule).append(": ").append(why));
     return test.getSimpleName() + " keeps rules " + String.join(", ", kept) + rest;
   }
@@ -109,7 +109,7 @@ final class RunRecord {
     sorted.addAll(notRun());
     // Sort by rule: tests may have run concurrently and finished in any order.
     sorted.sort(
-        Comparator.comparing((RuleResult result) -> ContractRules.NUMBERS.indexOf(result.rule()))
+        Comparator.comparing((RuleResult result) -> RuleCatalogue.NUMBERS.indexOf(result.rule()))
             .thenComparing(RuleResult::test));
     String version = known.getClass().getPackage().getImplementationVersion();
     new TckReport(
@@ -118,7 +118,7 @@ final class RunRecord {
             version == null ? "unversioned" : version,
             facts,
             sorted,
-            ContractRules.UNTESTED,
+            RuleCatalogue.UNTESTED,
             environment(),
             speeds.measure(),
             (System.nanoTime() - began) / 1_000_000)
@@ -128,7 +128,7 @@ final class RunRecord {
 
   private List<RuleResult> notRun() {
     Set<String> run = results.stream().map(RuleResult::test).collect(Collectors.toSet());
-    return ContractRules.tests().stream()
+    return RuleCatalogue.tests().stream()
         .filter(test -> !run.contains(test.getName()))
         .map(RunRecord::notRun)
         .toList();

@@ -104,7 +104,7 @@ class BrokenStoragesTest {
   }
 
   private static List<MethodSelector> testsOf(Class<? extends StorageTck> kit, String rule) {
-    return ContractRules.tests().stream()
+    return RuleCatalogue.tests().stream()
         .filter(test -> isOf(rule, test))
         .map(test -> selectMethod(kit, test))
         .toList();

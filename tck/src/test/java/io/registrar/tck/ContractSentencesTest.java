@@ -23,7 +23,7 @@ class ContractSentencesTest {
       """
       Below each sentence in tck/%s, indent one or more of these lines:
           rule_N_N_name      a test of the kit that checks it
-          untested: KEY      a key of ContractRules.UNTESTED, which the report shows
+          untested: KEY      a key of RuleCatalogue.UNTESTED, which the report shows
           %s
       """
           .formatted(LIST, NO_DEMAND);
@@ -44,8 +44,8 @@ class ContractSentencesTest {
   @Test
   void everySentenceIsTestedOrReportedAsUntested() throws IOException {
     Set<String> known = new HashSet<>(Set.of(NO_DEMAND));
-    ContractRules.tests().forEach(test -> known.add(test.getName()));
-    ContractRules.UNTESTED.keySet().forEach(key -> known.add("untested: " + key));
+    RuleCatalogue.tests().forEach(test -> known.add(test.getName()));
+    RuleCatalogue.UNTESTED.keySet().forEach(key -> known.add("untested: " + key));
     List<String> wrong = new ArrayList<>();
     listed()
         .forEach(
@@ -64,7 +64,6 @@ class ContractSentencesTest {
   private static List<String> sentences() throws IOException {
     String text =
         Files.readString(PAGE)
-            .replaceAll("(?s)### Where the fence is enforced.*?(?=\n##)", "")
             .replaceAll("(?m)^(#|\\[\\w+]: |\\|---).*$", "")
             .replaceAll("(?m)^\\|", "\n|")
             .replaceAll("\\*\\*[\\d.]+ [^*]*\\.\\*\\* |\\*\\*", "");

@@ -53,7 +53,7 @@ class DeterministicVerdictsTest {
   @MethodSource("controls")
   void theControlsAreAcceptedInEveryRun(Class<?> provider) {
     Set<String> rules =
-        ContractRules.tests().stream()
+        RuleCatalogue.tests().stream()
             .map(test -> test.getAnnotation(Rule.class).value())
             .collect(Collectors.toSet());
     for (int run = 1; run <= RUNS; run++) {

@@ -96,7 +96,7 @@ class EnvironmentIndependenceTest {
 
   private static long count(String rules) {
     List<String> wanted = List.of(rules.split(","));
-    return ContractRules.tests().stream()
+    return RuleCatalogue.tests().stream()
         .filter(
             test ->
                 wanted.contains("all") || wanted.contains(test.getAnnotation(Rule.class).value()))

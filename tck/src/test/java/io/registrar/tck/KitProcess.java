@@ -34,7 +34,7 @@ public final class KitProcess implements TestExecutionListener {
     Class<?> kit = Class.forName(arguments[0]);
     Set<String> rules = Set.of(arguments[1].split(","));
     LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
-    for (Method test : ContractRules.tests()) {
+    for (Method test : RuleCatalogue.tests()) {
       if (rules.contains("all") || rules.contains(test.getAnnotation(Rule.class).value())) {
         request.selectors(selectMethod(kit, test));
       }

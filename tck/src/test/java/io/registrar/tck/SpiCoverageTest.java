@@ -49,12 +49,12 @@ class SpiCoverageTest {
         }
       }
     }
-    for (String key : ContractRules.UNTESTED.keySet()) {
+    for (String key : RuleCatalogue.UNTESTED.keySet()) {
       String name = key.substring(key.indexOf(' ') + 1);
       uncalled.removeIf(method -> method.equals(name) || method.startsWith(name + "."));
     }
     assertThat(uncalled)
-        .as("call these in a rule, or add 'RULE Interface.method' to ContractRules.UNTESTED")
+        .as("call these in a rule, or add 'RULE Interface.method' to RuleCatalogue.UNTESTED")
         .isEmpty();
   }
 

@@ -76,7 +76,7 @@ class WritingABackendTest {
     Matcher names = Pattern.compile("rule_\\w+").matcher(Files.readString(PAGE));
     assertThat(names.find()).isTrue();
     do {
-      assertThat(ContractRules.tests()).anyMatch(test -> test.getName().equals(names.group()));
+      assertThat(RuleCatalogue.tests()).anyMatch(test -> test.getName().equals(names.group()));
     } while (names.find());
   }
 

@@ -2,7 +2,6 @@ package io.registrar.jdbc.internal;
 
 import io.registrar.internal.Causes;
 import io.registrar.internal.DamageAdvice;
-import io.registrar.internal.TurnedAway;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RecordKey;
@@ -71,11 +70,11 @@ public final class SqlFailures {
   }
 
   /** Names the statement that gives the user the rights to the tables. */
-  public static IncompatibleException notPermitted(
+  public static StorageException notPermitted(
       String message, Dialect dialect, Optional<String> user, Exception e) {
     return new IncompatibleException(
-        message + " (" + dialect.forChangingUsers() + "); it needs: " + dialect.grant(user),
-        new TurnedAway(e));
+            message + " (" + dialect.forChangingUsers() + "); it needs: " + dialect.grant(user), e)
+        .asTurnedAway();
   }
 
   /** Maps the failure that ends an opening. */
@@ -84,14 +83,14 @@ public final class SqlFailures {
     SQLException sql = sqlOf(e);
     if (sql instanceof UnfitServerException unfit) {
       return switch (unfit.reason()) {
-        case NOT_PRIMARY -> new UnavailableException(refused, new TurnedAway(e));
+        case NOT_PRIMARY -> new UnavailableException(refused, e).asTurnedAway();
         case REPLACED -> of("opening", against, within, e);
-        case UNACCEPTED -> new IncompatibleException(refused, new TurnedAway(e));
+        case UNACCEPTED -> new IncompatibleException(refused, e).asTurnedAway();
         case SETTINGS, OTHER_SYSTEM -> new IncompatibleException(refused, e);
       };
     }
     return against.dialect().kindOf(sql) == Dialect.FailureKind.LOGIN_REFUSED
-        ? new IncompatibleException(refused, new TurnedAway(e))
+        ? new IncompatibleException(refused, e).asTurnedAway()
         : of("opening", against, within, e);
   }
 

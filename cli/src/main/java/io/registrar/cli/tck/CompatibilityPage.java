@@ -1,7 +1,7 @@
 package io.registrar.cli.tck;
 
 import io.registrar.spi.Capability;
-import io.registrar.tck.ContractRules;
+import io.registrar.tck.RuleCatalogue;
 import io.registrar.tck.report.TckReport;
 import io.registrar.tck.report.Verdict;
 import java.io.IOException;
@@ -95,7 +95,7 @@ final class CompatibilityPage {
         .line("\"Kept\" covers the applicable tests; power loss is simulated only on local files.")
         .line("");
     head("rule");
-    for (String rule : ContractRules.numbers()) {
+    for (String rule : RuleCatalogue.numbers()) {
       row(rule, report -> report.verdict(rule).map(CompatibilityPage::cell).orElse("no test"));
     }
     line("");

@@ -6,7 +6,7 @@ import io.registrar.fixture.checkout.Checkout;
 import io.registrar.spi.Capability;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
-import io.registrar.tck.ContractRules;
+import io.registrar.tck.RuleCatalogue;
 import io.registrar.tck.report.RuleResult;
 import io.registrar.tck.report.TckReport;
 import io.registrar.tck.report.Verdict;
@@ -85,7 +85,7 @@ class CompatibilityPageTest {
     }
     assertThat(lineThatBegins("Each storage has met "))
         .as(STALE)
-        .endsWith(": " + String.join(", ", ContractRules.numbers()) + ".");
+        .endsWith(": " + String.join(", ", RuleCatalogue.numbers()) + ".");
     for (Capability capability : Capability.values()) {
       assertThat(rows).as(STALE).contains("`" + capability + "`");
     }
@@ -103,7 +103,7 @@ class CompatibilityPageTest {
   void everyStorageOfTheDocumentationHasMetEveryTestOfTheKit() throws Exception {
     assertThat(lineThatBegins("Each storage has met "))
         .as(STALE)
-        .startsWith("Each storage has met " + ContractRules.testCount() + " tests,");
+        .startsWith("Each storage has met " + RuleCatalogue.testCount() + " tests,");
   }
 
   @Test

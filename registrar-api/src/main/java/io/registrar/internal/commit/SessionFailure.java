@@ -4,7 +4,6 @@ import io.registrar.OutcomeUnknownException;
 import io.registrar.RegistrarEndedException;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarObserver.Failure;
-import io.registrar.internal.TurnedAway;
 import io.registrar.internal.standing.Ending;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
@@ -36,8 +35,7 @@ public record SessionFailure(
           Ending.FENCED, "another leader has taken over: " + e.getMessage(), Optional.of(e));
     }
     boolean damaged =
-        e instanceof DamagedException
-            || (e instanceof IncompatibleException && !TurnedAway.explains(e));
+        e instanceof DamagedException || (e instanceof IncompatibleException && !e.isTurnedAway());
     return ended(
         damaged ? Ending.STORAGE_DAMAGED : Ending.STORAGE_FAILED,
         "the storage failed: " + e.getMessage(),

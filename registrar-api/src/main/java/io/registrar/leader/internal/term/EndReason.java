@@ -2,7 +2,7 @@ package io.registrar.leader.internal.term;
 
 import io.registrar.internal.Causes;
 import io.registrar.internal.OutOfMemory;
-import io.registrar.internal.TurnedAway;
+import io.registrar.internal.UnreadableLoginException;
 import io.registrar.internal.commit.RegistrarEnd;
 import io.registrar.internal.standing.Ending;
 import io.registrar.internal.standing.Ending.Remedy;
@@ -16,9 +16,11 @@ import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One {@link Ending}, with its words and its cause.
@@ -70,7 +72,7 @@ public record EndReason(Ending ending, String explanation, Optional<Throwable> c
 
   public static EndReason notOpened(Exception e) {
     boolean mayPass =
-        e instanceof UnavailableException || e instanceof InUseException || TurnedAway.explains(e);
+        e instanceof UnavailableException || e instanceof InUseException || isTurnedAway(e);
     return new EndReason(
         mayPass ? Ending.OPENING_MUST_WAIT : Ending.OPENING_REFUSED,
         "the storage cannot be opened: " + Causes.message(e),
@@ -79,7 +81,7 @@ public record EndReason(Ending ending, String explanation, Optional<Throwable> c
 
   /** The election failed with something other than {@code UnavailableException}. */
   public static EndReason notElected(Exception e) {
-    boolean mayPass = e instanceof ClosedException || TurnedAway.explains(e);
+    boolean mayPass = e instanceof ClosedException || isTurnedAway(e);
     return new EndReason(
         mayPass ? Ending.TAKEOVER_LOST_STORAGE : Ending.TAKEOVER_REFUSED,
         "the election is refused: " + Causes.message(e),
@@ -104,7 +106,7 @@ public record EndReason(Ending ending, String explanation, Optional<Throwable> c
         cause instanceof CommitUnknownException
             || cause instanceof ClosedException
             || cause instanceof TimeoutException
-            || TurnedAway.explains(cause);
+            || isTurnedAway(cause);
     return refused(mayPass ? Ending.TAKEOVER_LOST_STORAGE : Ending.TAKEOVER_REFUSED, e);
   }
 
@@ -119,7 +121,7 @@ public record EndReason(Ending ending, String explanation, Optional<Throwable> c
    */
   public EndReason atFirstOpening() {
     Throwable why = cause.orElse(null);
-    if (!TurnedAway.explains(why)) {
+    if (!isTurnedAway(why)) {
       return this;
     } else if (ending == Ending.OPENING_MUST_WAIT) {
       return as(
@@ -130,6 +132,12 @@ public record EndReason(Ending ending, String explanation, Optional<Throwable> c
     return ending == Ending.TAKEOVER_LOST_STORAGE && why instanceof IncompatibleException
         ? as(Ending.TAKEOVER_REFUSED)
         : this;
+  }
+
+  private static boolean isTurnedAway(@Nullable Throwable failure) {
+    return failure instanceof StorageException storage
+        ? storage.isTurnedAway()
+        : failure instanceof UnreadableLoginException;
   }
 
   EndReason withoutElection() {

@@ -1,6 +1,5 @@
 package io.registrar.leader.internal.term;
 
-import io.registrar.internal.TurnedAway;
 import io.registrar.internal.commit.RegistrarEnd;
 import io.registrar.internal.commit.SessionFailure;
 import io.registrar.internal.standing.Ending;
@@ -88,8 +87,8 @@ final class EndSamples {
   }
 
   private void ofAttempts() {
-    var login = new IncompatibleException("login", new TurnedAway(away));
-    var readOnly = new UnavailableException("read-only", new TurnedAway(away));
+    var login = new IncompatibleException("login", away).asTurnedAway();
+    var readOnly = new UnavailableException("read-only", away).asTurnedAway();
     row(
         "An opening or a takeover",
         EndReason.notOpened(away).atFirstOpening(),

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class ContractRulesTest {
+class RuleCatalogueTest {
   @Test
   void everyRuleHasATestOrAReasonForHavingNone() {
     Set<String> covered = new HashSet<>();
-    ContractRules.tests().forEach(test -> covered.add(test.getAnnotation(Rule.class).value()));
-    ContractRules.UNTESTED.keySet().forEach(rule -> covered.add(rule.split(" ")[0]));
-    List<String> missing = new ArrayList<>(ContractRules.NUMBERS);
+    RuleCatalogue.tests().forEach(test -> covered.add(test.getAnnotation(Rule.class).value()));
+    RuleCatalogue.UNTESTED.keySet().forEach(rule -> covered.add(rule.split(" ")[0]));
+    List<String> missing = new ArrayList<>(RuleCatalogue.NUMBERS);
     missing.removeAll(covered);
     assertThat(missing).isEmpty();
-    assertThat(ContractRules.NUMBERS).containsAll(covered);
+    assertThat(RuleCatalogue.NUMBERS).containsAll(covered);
   }
 
   @Test
   void everyTestIsNamedByItsRule() {
-    for (Method test : ContractRules.tests()) {
+    for (Method test : RuleCatalogue.tests()) {
       String number = test.getAnnotation(Rule.class).value().replace('.', '_');
       assertThat(test.getName()).startsWith("rule_" + number + "_");
     }
@@ -31,7 +31,7 @@ class ContractRulesTest {
 
   @Test
   void everyTestHasANameOfItsOwn() {
-    assertThat(ContractRules.tests().stream().map(Method::getName)).doesNotHaveDuplicates();
+    assertThat(RuleCatalogue.tests().stream().map(Method::getName)).doesNotHaveDuplicates();
   }
 
   @Test

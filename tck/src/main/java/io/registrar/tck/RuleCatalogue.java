@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * @hidden
  */
-public final class ContractRules {
+public final class RuleCatalogue {
   /** All numbers, as the contract counts them, and the histories, which check many together. */
   static final List<String> NUMBERS =
       List.of(
@@ -63,7 +63,7 @@ public final class ContractRules {
   /** The rules, or parts of rules, that the kit does not test, with the reason. */
   static final Map<String, String> UNTESTED = untested();
 
-  private ContractRules() {}
+  private RuleCatalogue() {}
 
   /** The number of every rule, in the contract's order. */
   public static List<String> numbers() {
