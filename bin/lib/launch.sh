@@ -1,6 +1,6 @@
 # Sourced by the start scripts, in a checkout and where the packed archive was unpacked alike. Each sets these itself,
 # whatever its caller has exported: root is the directory above bin, folder the module's in a checkout, java_options
-# the program's own, and, where it is packed, training a main class and arguments that load what it needs, and end.
+# the program's own, and training a main class and arguments that load what it needs, and end.
 #
 #   JAVA_HOME            the Java to use; without it, the java on the PATH
 #   REGISTRAR_CLASSPATH  more jars, such as a third party's storage
@@ -24,10 +24,12 @@ launch() {
   if [ -d "$root/app" ]; then
     jar=$(echo "$root/app/$module"-*.jar)
     more=$root/ext
-    share_classes
+    share_classes "${CACHE_DIRECTORY:-${XDG_CACHE_HOME:-${HOME:-}/.cache}/registrar}" "$root/app/lib" "-atime +30"
   else
     build_if_missing
     more=$target/lib
+    # Only the command starts often enough between two builds.
+    [ "$module" != registrar-cli ] || share_classes "$target/shared-classes" "$more" ""
   fi
   # The jar names those that it needs, so they come first. In a checkout, one that was built long ago names none.
   class_path=$jar:$more/*${REGISTRAR_CLASSPATH:+:$REGISTRAR_CLASSPATH}
@@ -76,19 +78,20 @@ build() {
     fail "the build failed; its messages are above"
 }
 
-# Where the packed archive was unpacked ------------------------------------------------------------------------------
+# Class-data archives ------------------------------------------------------------------------------------------------
 
-# Sets archive to the class-data archive of this program and this java, if there is one. The first start has it made,
-# beside the program and at low priority. Whatever goes wrong with it, the program starts, only slower.
+# share_classes CACHE LIBRARIES OUTDATED: sets archive to the class-data archive of this program and this java, if there
+# is one. The first start has it made, beside the program and at low priority, and deletes the others that find's test
+# OUTDATED selects. Whatever goes wrong with it, the program starts, only slower.
 # It saves a start about a third of its processor time. Java 17 ignores it for jars whose path has a space; 25 does not.
 share_classes() {
   # A directory of the user's own alone: java believes what is in there.
-  cache=${CACHE_DIRECTORY:-${XDG_CACHE_HOME:-${HOME:-}/.cache}/registrar}
+  cache=$1 outdated=$3
   case $cache in
     *:* | /.cache/*) return 0 ;;
   esac
   mkdir -p -m 700 "$cache" 2>/dev/null && [ -O "$cache" ] && [ -w "$cache" ] || return 0
-  known=$(LC_ALL=C TZ=UTC0 ls -lnL "$java" "$jar" "$root/app/lib" | cksum)
+  known=$(LC_ALL=C TZ=UTC0 ls -lnL "$java" "$jar" "$2" | cksum)
   wanted=$cache/$module-${known%% *}.jsa
   if [ -f "$wanted" ]; then
     archive=$wanted
@@ -98,7 +101,8 @@ share_classes() {
 }
 
 train() {
-  find "$cache/" -name "$module-*.jsa" -atime +30 -exec rm {} +
+  # shellcheck disable=SC2086 # a test is words
+  find "$cache/" -name "$module-*.jsa" $outdated -exec rm {} +
   find "$cache/" -name "$module-*.jsa.new" -prune -mmin +10 -exec rm -r {} + # of one that was killed
   # Of several starts, one makes it.
   mkdir "$wanted.new" || return 0

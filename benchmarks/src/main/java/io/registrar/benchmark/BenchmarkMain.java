@@ -19,7 +19,8 @@ import picocli.CommandLine;
  */
 public final class BenchmarkMain {
   private static final List<String> ONLY_AGAINST =
-      List.of("--against", "--callers", "--rounds", "--blocks", "--turn_seconds");
+      List.of(
+          "--against", "--against_agents", "--callers", "--rounds", "--blocks", "--turn_seconds");
 
   private BenchmarkMain() {}
 

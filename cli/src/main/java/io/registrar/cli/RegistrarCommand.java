@@ -30,6 +30,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -50,6 +52,29 @@ import picocli.CommandLine.ScopeType;
       "  REGISTRAR_JAVA_OPTS   more options for java, such as -Xmx1g"
     })
 final class RegistrarCommand extends Verb {
+  private record Task(String heading, List<String> verbs) {}
+
+  private static final List<Task> TASKS =
+      List.of(
+          new Task("Inspect a cluster", List.of("status", "list", "get", "history", "watch")),
+          new Task(
+              "Operate a cluster", List.of("leader", "member", "credential", "logging", "upgrade")),
+          new Task(
+              "Back up, move and repair",
+              List.of(
+                  "snapshot",
+                  "verify",
+                  "migrate",
+                  "accept-loss",
+                  "accept-system",
+                  "put",
+                  "delete",
+                  "set-aside",
+                  "take-back",
+                  "put-back",
+                  "log")),
+          new Task("Test a storage", List.of("tck", "compatibility")));
+
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -68,53 +93,69 @@ final class RegistrarCommand extends Verb {
     line.getCommandSpec().usageMessage().exitCodeList(exitStatuses());
     line.getCommandSpec()
         .version("registrar " + Main.class.getPackage().getImplementationVersion());
-    Map<String, List<Object>> tasks = new LinkedHashMap<>();
-    tasks.put(
-        "Inspect a cluster",
-        List.of(
-            new StatusVerb(),
-            new ListVerb(catalog).spec(),
-            new GetVerb(catalog).spec(),
-            new HistoryVerb(catalog).spec(),
-            new WatchVerb(catalog).spec()));
-    tasks.put(
-        "Operate a cluster",
-        List.of(
-            new LeaderVerb(),
-            new MemberVerb(),
-            new CredentialVerb(),
-            new LoggingVerb(),
-            new UpgradeVerb()));
-    tasks.put(
-        "Back up, move and repair",
-        List.of(
-            new SnapshotVerb().with(catalog),
-            new VerifyVerb(catalog).spec(),
-            new MigrateVerb(catalog).spec(),
-            new AcceptLossVerb(catalog).spec(),
-            new AcceptSystemVerb(catalog).spec(),
-            new PutVerb(),
-            new DeleteVerb(),
-            new SetAsideVerb(),
-            new TakeBackVerb(),
-            new PutBackVerb(),
-            new LogVerb()));
-    tasks.put("Test a storage", List.of(new TckVerb(catalog).spec(), new CompatibilityVerb()));
-    tasks.values().forEach(verbs -> verbs.forEach(line::addSubcommand));
-    line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> byTask(help, tasks));
+    for (Task task : TASKS) {
+      task.verbs.forEach(name -> line.addSubcommand(verb(name, () -> catalog, catalog)));
+    }
+    line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, RegistrarCommand::byTask);
     return line;
   }
 
+  /**
+   * The command with one verb alone, which is built in a fraction of the time. A verb that can ask
+   * a master knows no storage here.
+   *
+   * @return empty if there is no such verb
+   */
+  static Optional<CommandLine> withOnly(String name) {
+    if (TASKS.stream().noneMatch(task -> task.verbs.contains(name))) {
+      return Optional.empty();
+    }
+    Object verb = verb(name, StorageCatalog::discover, StorageCatalog.of(List.of()));
+    return Optional.of(new CommandLine(new RegistrarCommand()).addSubcommand(verb));
+  }
+
+  /**
+   * @param needed the storages of a verb that always opens one
+   * @param offered those of a verb that opens one only with {@code --registry}
+   */
+  private static Object verb(String name, Supplier<StorageCatalog> needed, StorageCatalog offered) {
+    return switch (name) {
+      case "status" -> new StatusVerb();
+      case "list" -> new ListVerb(offered).spec();
+      case "get" -> new GetVerb(offered).spec();
+      case "history" -> new HistoryVerb(offered).spec();
+      case "watch" -> new WatchVerb(offered).spec();
+      case "leader" -> new LeaderVerb();
+      case "member" -> new MemberVerb();
+      case "credential" -> new CredentialVerb();
+      case "logging" -> new LoggingVerb();
+      case "upgrade" -> new UpgradeVerb();
+      case "snapshot" -> new SnapshotVerb().with(needed.get());
+      case "verify" -> new VerifyVerb(offered).spec();
+      case "migrate" -> new MigrateVerb(needed.get()).spec();
+      case "accept-loss" -> new AcceptLossVerb(needed.get()).spec();
+      case "accept-system" -> new AcceptSystemVerb(needed.get()).spec();
+      case "put" -> new PutVerb();
+      case "delete" -> new DeleteVerb();
+      case "set-aside" -> new SetAsideVerb();
+      case "take-back" -> new TakeBackVerb();
+      case "put-back" -> new PutBackVerb();
+      case "log" -> new LogVerb();
+      case "tck" -> new TckVerb(needed.get()).spec();
+      case "compatibility" -> new CompatibilityVerb();
+      default -> throw new IllegalArgumentException("there is no verb " + name);
+    };
+  }
+
   /** Relies on the help having the verbs in the order in which they were added. */
-  private static String byTask(Help help, Map<String, List<Object>> tasks) {
+  private static String byTask(Help help) {
     String[] entries = help.commandList().split("(?m)^(?=  \\S)");
     Iterator<String> entry = List.of(entries).iterator();
     StringBuilder text = new StringBuilder();
-    tasks.forEach(
-        (task, verbs) -> {
-          text.append(help.createHeading("%n%s:%n", task));
-          verbs.forEach(verb -> text.append(entry.next()));
-        });
+    for (Task task : TASKS) {
+      text.append(help.createHeading("%n%s:%n", task.heading));
+      task.verbs.forEach(verb -> text.append(entry.next()));
+    }
     return text.toString();
   }
 

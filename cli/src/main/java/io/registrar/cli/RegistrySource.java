@@ -58,8 +58,16 @@ public final class RegistrySource {
 
   /** The client of the masters that were named. */
   public MasterClient client() throws CannotRunException {
-    latest = master.client(verb.commandLine(), "registrar snapshot save", ANSWERED_WITHIN);
+    if (latest == null) { // the login's files may be pipes, which give their text once
+      latest = master.client(verb.commandLine(), "registrar snapshot save", ANSWERED_WITHIN);
+    }
     return latest;
+  }
+
+  /** The same with the login's files read anew, for a verb that outlasts a renewal of them. */
+  public MasterClient freshClient() throws CannotRunException {
+    latest = null;
+    return client();
   }
 
   /** Why reading has failed, and the proxy if the answer came through one. */

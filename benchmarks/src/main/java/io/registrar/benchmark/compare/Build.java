@@ -1,5 +1,7 @@
 package io.registrar.benchmark.compare;
 
+import io.registrar.benchmark.harness.Subprocess;
+import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.scenario.Sides;
 import io.registrar.benchmark.turns.Side;
 import java.io.File;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 
 /** A source tree whose reference master is built, which brings the library and every storage. */
 public record Build(Path checkout) {
@@ -19,11 +22,56 @@ public record Build(Path checkout) {
       List.of("mvn", "-q", "-B", "-DskipTests", "package", "-pl", ":reference-master", "-am");
 
   /** This build's library under the callers of the running benchmark, so all get the same work. */
-  public Side side(String name, String scenario) {
-    URL jar = Sides.class.getProtectionDomain().getCodeSource().getLocation();
-    Path benchmark = Path.of(URI.create(jar.toString()));
-    String classPath = benchmark + File.pathSeparator + libraries().resolve("*");
-    return new Side(name, checkout, classPath, List.of(), Sides.class.getName(), scenario);
+  public Side side(String name, String scenario, String... jvmOptions) {
+    String classPath =
+        String.join(
+            File.pathSeparator,
+            jarOf(Sides.class),
+            jarOf(CommandLine.class),
+            libraries().resolve("*").toString());
+    return new Side(
+        name, checkout, classPath, List.of(jvmOptions), Sides.class.getName(), scenario);
+  }
+
+  /**
+   * The same for another build. The callers are compiled anew into that directory, because its API
+   * may take the same sources and still need other class files.
+   */
+  Side sideCompiledInto(Path classes, String name, String scenario, String... jvmOptions)
+      throws IOException {
+    Path sources = Trial.checkout().resolve("benchmarks/src/main/java");
+    Side side = side(name, scenario, jvmOptions);
+    Process compiler =
+        Subprocess.server(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
+                "-proc:none",
+                "-nowarn",
+                "-Xprefer:source",
+                "-encoding",
+                "UTF-8",
+                "-d",
+                Files.createDirectories(classes).toString(),
+                "-cp",
+                side.classPath() + File.pathSeparator + System.getProperty("java.class.path"),
+                "-sourcepath",
+                sources.toString(),
+                sources.resolve(Sides.class.getName().replace('.', '/') + ".java").toString()));
+    if (compiler.onExit().join().exitValue() != 0) {
+      throw new IOException("the callers do not compile against " + checkout);
+    }
+    return new Side(
+        name,
+        checkout,
+        classes + File.pathSeparator + side.classPath(),
+        side.jvmOptions(),
+        side.main(),
+        scenario);
+  }
+
+  private static String jarOf(Class<?> type) {
+    URL jar = type.getProtectionDomain().getCodeSource().getLocation();
+    return Path.of(URI.create(jar.toString())).toString();
   }
 
   /** Old jars would show that a change costs nothing, whatever it costs. */

@@ -2,6 +2,7 @@ package io.registrar.benchmark.compare;
 
 import io.registrar.benchmark.harness.BenchmarkOptions;
 import io.registrar.benchmark.harness.Trial;
+import io.registrar.benchmark.scenario.Sides;
 import io.registrar.benchmark.turns.Side;
 import io.registrar.benchmark.turns.Turns;
 import java.io.IOException;
@@ -49,7 +50,12 @@ public record Row(String label, String system, int warmUps) {
             trial ->
                 row.run(
                     trial,
-                    new Build(Path.of(trial.options().otherCheckout)).side(OTHER, row.system))),
+                    new Build(Path.of(trial.options().otherCheckout))
+                        .sideCompiledInto(
+                            trial.directory().resolve("callers"),
+                            OTHER,
+                            row.system,
+                            "-D" + Sides.BUILT_IN_AGENTS + "=" + trial.options().againstAgents))),
         arguments);
   }
 

@@ -37,6 +37,12 @@ public final class BenchmarkOptions {
               + " built checkout, such as . for this one; or etcd.")
   public String against = "";
 
+  @Option(
+      names = "--against_agents",
+      description =
+          "With --against: the other side writes the built-in Agent, not a type of its own.")
+  public boolean againstAgents;
+
   /** The build that {@link #against} was found to mean, for the process of a scenario. */
   @Option(names = "--other_checkout", hidden = true)
   public String otherCheckout = "";

@@ -94,7 +94,9 @@ final class CurrentReadScenario {
           return storage;
         };
     return new Master(
-        LeaderElector.on(location.provider(), Files.createDirectories(work), shared).start(),
+        LeaderElector.on(location.provider(), Files.createDirectories(work), shared)
+            .types(Worker.TYPE)
+            .start(),
         opened);
   }
 

@@ -1,5 +1,6 @@
 package io.registrar.benchmark.scenario;
 
+import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
@@ -8,16 +9,28 @@ import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.WriteLoad;
 import io.registrar.benchmark.harness.WriteTarget;
 import io.registrar.operation.RegisterAgent;
+import io.registrar.record.Agent;
 import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
 import io.registrar.spi.Storage;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A registrar in the process of its callers, as a master embeds it. */
 record RegistrarTarget(Registrar registrar, SampleAgents agents) implements WriteTarget {
+  private static final boolean BUILT_IN = Boolean.getBoolean(Sides.BUILT_IN_AGENTS);
+
   static RegistrarOptions options() {
     return RegistrarOptions.leading(
             new MasterInfo(Long.toString(System.nanoTime()), "localhost", "", ""))
+        .types(BUILT_IN ? List.of() : List.of(Worker.TYPE))
         .build();
+  }
+
+  /** Decodes every record that this class has written. */
+  static long count(Registrar registrar) {
+    RecordType<?> type = BUILT_IN ? Agent.TYPE : Worker.TYPE;
+    return registrar.registry().all(type).count();
   }
 
   /** Recovers a registrar that stays open until the process ends. */
@@ -59,7 +72,9 @@ record RegistrarTarget(Registrar registrar, SampleAgents agents) implements Writ
     requireApplied(registrar.applyAndWait(registration(number), Principal.MASTER));
   }
 
-  private RegisterAgent registration(long number) {
-    return new RegisterAgent(agents.id(number), agents.info(number));
+  private Operation<?> registration(long number) {
+    return BUILT_IN
+        ? new RegisterAgent(agents.id(number), agents.info(number))
+        : Worker.registration(agents.id(number), agents.info(number));
   }
 }

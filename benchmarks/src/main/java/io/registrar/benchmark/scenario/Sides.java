@@ -11,6 +11,9 @@ import java.util.Map;
  * so what it reaches may use only their API.
  */
 public final class Sides {
+  /** The property that makes callers write the built-in agent in place of a {@link Worker}. */
+  public static final String BUILT_IN_AGENTS = "benchmark.builtInAgents";
+
   private Sides() {}
 
   public static void main(String[] arguments) throws IOException {

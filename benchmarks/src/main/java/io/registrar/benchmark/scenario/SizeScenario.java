@@ -9,7 +9,6 @@ import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.harness.WriteLoad;
-import io.registrar.record.Agent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -94,7 +93,7 @@ final class SizeScenario {
   public static void main(String[] arguments) throws Exception {
     Registrar registrar = RegistrarTarget.recover(StoreLocation.parse(arguments));
     System.out.println("ready");
-    int count = (int) registrar.registry().all(Agent.TYPE).count();
+    int count = (int) RegistrarTarget.count(registrar);
     System.out.println(count);
     WriteLoad load = new WriteLoad(new RegistrarTarget(registrar, new SampleAgents(count)), count);
     BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));

@@ -9,7 +9,6 @@ import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.harness.WriteLoad;
-import io.registrar.operation.RegisterAgent;
 import io.registrar.record.Agent;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -84,7 +83,7 @@ final class SocketScenario {
     for (String line = records.readLine(); line != null; line = records.readLine()) {
       Agent agent = Agent.TYPE.codec().decode(line.getBytes(UTF_8));
       RegistrarTarget.requireApplied(
-          registrar.applyAndWait(new RegisterAgent(agent.id(), agent.info()), Principal.MASTER));
+          registrar.applyAndWait(Worker.registration(agent.id(), agent.info()), Principal.MASTER));
       socket.getOutputStream().write('\n');
     }
   }

@@ -6,7 +6,6 @@ import io.registrar.benchmark.harness.ProcessorUse;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
-import io.registrar.record.Agent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,7 +63,7 @@ final class StartScenario {
   public static void main(String[] arguments) throws Exception {
     Registrar registrar = RegistrarTarget.recover(StoreLocation.parse(arguments));
     System.out.println("ready");
-    System.out.println(registrar.registry().all(Agent.TYPE).count());
+    System.out.println(RegistrarTarget.count(registrar));
     System.exit(0);
   }
 }

@@ -99,6 +99,7 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
   private ElectorBuilder builder(LeaderListener listener) throws IOException {
     StorageSource source = source();
     return LeaderElector.on(provider, Files.createTempDirectory(directory, "master"), source)
+        .types(Worker.TYPE)
         .listener(listener);
   }
 }

@@ -2,12 +2,11 @@ package io.registrar.benchmark.scenario;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.leader.LeaderElector;
-import io.registrar.operation.RegisterAgent;
-import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.watch.Watch;
 import java.io.BufferedReader;
@@ -42,7 +41,7 @@ final class WatchingMaster {
             ? location.elector(master::lead)
             : location.elector(master::lead, crashDetection);
     Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
-    elector.watch(Agent.TYPE, master::saw);
+    elector.watch(Worker.TYPE, master::saw);
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       System.out.println(master.answer(List.of(line.split(" ", -1)), elector));
@@ -87,20 +86,20 @@ final class WatchingMaster {
     return registrar.registry().version();
   }
 
-  private RegisterAgent registration(long number, long due) {
+  private Operation<Worker> registration(long number, long due) {
     AgentInfo info = agents.info(number);
     Map<String, String> attributes = new HashMap<>(info.attributes());
     attributes.put(DUE, Long.toString(due));
-    return new RegisterAgent(
+    return Worker.registration(
         agents.id(number),
         new AgentInfo(info.hostname(), info.port(), attributes, info.resources()));
   }
 
-  private synchronized void saw(Watch.Update<Agent> update) {
-    for (Watch.Change<Agent> change : update.changes()) {
+  private synchronized void saw(Watch.Update<Worker> update) {
+    for (Watch.Change<Worker> change : update.changes()) {
       change
           .after()
-          .map(agent -> agent.info().attributes().get(DUE))
+          .map(worker -> worker.attributes().get(DUE))
           .ifPresent(due -> lags.add((System.nanoTime() - Long.parseLong(due)) / 1e9));
     }
     seenVersion = update.version();

@@ -9,7 +9,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** [Internal] Formats the fields of a record of any kind as table cells. */
@@ -59,14 +58,19 @@ public final class Cells {
         + (shown < value.length ? "..." : "");
   }
 
-  /** Escapes control characters, so that stored text cannot send terminal escape sequences. */
+  /** Escapes what could send a terminal an escape sequence, or reverse the text beside it. */
   public static String printable(String text) {
-    return text.codePoints()
-        .mapToObj(
-            c ->
-                Character.isISOControl(c)
-                    ? String.format(Locale.ROOT, "\\u%04x", c)
-                    : Character.toString(c))
-        .collect(Collectors.joining());
+    StringBuilder shown = new StringBuilder(0);
+    int from = 0;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (Character.isISOControl(c)
+          || (c >= 0x202a && c <= 0x202e)
+          || (c >= 0x2066 && c <= 0x2069)) {
+        shown.append(text, from, i).append(String.format(Locale.ROOT, "\\u%04x", (int) c));
+        from = i + 1;
+      }
+    }
+    return from == 0 ? text : shown.append(text, from, text.length()).toString();
   }
 }

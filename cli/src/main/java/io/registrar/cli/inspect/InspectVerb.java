@@ -14,8 +14,8 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** A verb that reads records from a running master or a storage, and prints them. */
-abstract class InspectVerb extends Verb {
+/** [Internal] A verb that reads records from a running master or a storage, and prints them. */
+public abstract class InspectVerb extends Verb {
   final RegistrySource source;
 
   @Option(

@@ -1,5 +1,8 @@
 package io.registrar.cli.inspect;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.OutputForm;
 import io.registrar.snapshot.Selection;
@@ -22,6 +25,9 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = "Lists the record kinds with their counts, or the records of one kind.")
 public final class ListVerb extends InspectVerb {
+  /** A standby's copy that is younger is as good as a read of the storage. */
+  private static final long CURRENT_MILLIS = 1000;
+
   @Parameters(arity = "0..1", paramLabel = "KIND", description = "A record kind, such as agent.")
   private @Nullable String kind;
 
@@ -35,35 +41,65 @@ public final class ListVerb extends InspectVerb {
   }
 
   @Override
+  public Integer call() throws CannotRunException, InterruptedException {
+    if (kind == null && source.isMaster()) {
+      // A master without a current copy can still read its storage.
+      Optional<JsonNode> counts =
+          source
+              .client()
+              .askIfOffered("/records")
+              .filter(answer -> answer.path("ageMillis").asLong() < CURRENT_MILLIS)
+              .map(answer -> answer.path("kinds"))
+              .filter(JsonNode::isObject);
+      if (counts.isPresent()) {
+        Map<String, Long> kinds = new TreeMap<>();
+        counts.get().properties().forEach(it -> kinds.put(it.getKey(), it.getValue().asLong()));
+        printKinds(kinds);
+        return ExitStatus.OK.status();
+      }
+    }
+    return super.call();
+  }
+
+  @Override
   ExitStatus print(Found found) throws StorageException {
     if (kind == null) {
-      printKinds(found);
+      Map<String, Long> kinds = new TreeMap<>();
+      for (Optional<StoredRecord> next = found.next(); next.isPresent(); next = found.next()) {
+        kinds.merge(next.get().key().kind(), 1L, Long::sum);
+      }
+      printKinds(kinds);
       return ExitStatus.OK;
     }
     Table table = new Table(out());
+    long rows = 0;
     for (Optional<StoredRecord> next = found.next(); next.isPresent(); next = found.next()) {
       if (form() == OutputForm.JSON) {
-        out().println(SnapshotFile.line(next.get()));
+        out().print(SnapshotFile.line(next.get()) + System.lineSeparator());
       } else {
         table.add(Cells.of(next.get()));
+      }
+      if (++rows % Table.LAYOUT_ROWS == 0 && out().checkError()) { // which flushes
+        break;
       }
     }
     table.finish();
     return ExitStatus.OK;
   }
 
-  private void printKinds(Found found) throws StorageException {
-    Map<String, Long> kinds = new TreeMap<>();
-    for (Optional<StoredRecord> next = found.next(); next.isPresent(); next = found.next()) {
-      kinds.merge(next.get().key().kind(), 1L, Long::sum);
-    }
+  private void printKinds(Map<String, Long> kinds) {
     Table table = new Table(out());
     kinds.forEach(
         (name, records) -> {
           if (form() == OutputForm.JSON) {
-            out().println("{\"kind\":\"" + name + "\",\"records\":" + records + "}");
+            out()
+                .println(
+                    JsonNodeFactory.instance
+                        .objectNode()
+                        .put("kind", name)
+                        .put("records", records));
           } else {
-            table.add(ordered("kind", name, "records", String.valueOf(records)));
+            table.add(ordered("kind", Cells.printable(name), "records", String.valueOf(records)));
           }
         });
     table.finish();

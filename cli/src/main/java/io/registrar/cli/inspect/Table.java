@@ -12,7 +12,7 @@ import java.util.Map;
  * bounded.
  */
 final class Table {
-  private static final int LAYOUT_ROWS = 200;
+  static final int LAYOUT_ROWS = 200;
   private static final int MAX_WIDTH = 60;
 
   private final PrintWriter out;
@@ -40,6 +40,7 @@ final class Table {
     if (!layoutFixed && !first.isEmpty()) {
       fixLayout();
     }
+    out.flush();
   }
 
   private void fixLayout() {
@@ -60,9 +61,10 @@ final class Table {
   private void print(Map<String, String> row) {
     StringBuilder line = new StringBuilder();
     widths.forEach(
-        (name, width) ->
-            line.append(
-                String.format(Locale.ROOT, "%-" + width + "s  ", row.getOrDefault(name, "-"))));
-    out.println(line.toString().stripTrailing());
+        (name, width) -> {
+          String cell = row.getOrDefault(name, "-");
+          line.append(cell).append(" ".repeat(Math.max(0, width - cell.length()) + 2));
+        });
+    out.print(line.toString().stripTrailing() + System.lineSeparator()); // println would flush
   }
 }

@@ -81,7 +81,7 @@ public final class WatchVerb extends InspectVerb {
   /** Follows one stream until it breaks or time is up; false if there was none to follow. */
   private boolean stream() throws CannotRunException, InterruptedException {
     String path = "/watch" + checkedSelection().kind().map(only -> "?kind=" + only).orElse("");
-    Optional<InputStream> opened = source.client().events(path, position, streams++);
+    Optional<InputStream> opened = source.freshClient().events(path, position, streams++);
     if (opened.isEmpty()) {
       return false;
     }

@@ -14,7 +14,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
@@ -37,7 +36,6 @@ import org.slf4j.LoggerFactory;
 
 /** [Internal] An HTTP client for a master. Follows a standby's redirect to the leader. */
 public final class MasterClient {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration MISSED_HEARTBEATS = Duration.ofSeconds(15);
   private static final int TEMPORARY_REDIRECT = 307;
@@ -50,7 +48,7 @@ public final class MasterClient {
   private final String checkCommand;
   private final Duration timeLimit;
   private final MasterAccess access;
-  private final HttpClient http;
+  private final HttpClients http;
   private volatile String proxyNote = "";
 
   private record Call(
@@ -73,12 +71,7 @@ public final class MasterClient {
    * @param timeLimit the response timeout, in addition to the time allowed for the change itself
    */
   MasterClient(List<URI> masters, MasterAccess access, String checkCommand, Duration timeLimit) {
-    this(
-        masters,
-        access,
-        checkCommand,
-        timeLimit,
-        HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).sslContext(access.tls()).build());
+    this(masters, access, checkCommand, timeLimit, new HttpClients(access));
   }
 
   private MasterClient(
@@ -86,7 +79,7 @@ public final class MasterClient {
       MasterAccess access,
       String checkCommand,
       Duration timeLimit,
-      HttpClient http) {
+      HttpClients http) {
     this.masters = masters;
     this.master = masters.stream().map(URI::toString).collect(joining(" or "));
     this.access = access;
@@ -115,6 +108,23 @@ public final class MasterClient {
       throws CannotRunException, InterruptedException {
     HttpResponse<Stream<String>> response = send(method, path, body, timeLimit);
     return read(readBody(response));
+  }
+
+  /** As {@link #ask} for a {@code GET}, but empty if the master refuses it. */
+  public Optional<JsonNode> askIfOffered(String path)
+      throws CannotRunException, InterruptedException {
+    Call call = new Call("GET", path, BodyPublishers.noBody(), timeLimit, Map.of());
+    try {
+      HttpResponse<InputStream> response =
+          follow(call, BodyHandlers.ofInputStream(), InputStream::close);
+      try (InputStream body = new IdleTimeoutStream(response.body(), timeLimit)) {
+        return response.statusCode() == 200
+            ? Optional.of(parse(new String(body.readAllBytes(), StandardCharsets.UTF_8)))
+            : Optional.empty();
+      }
+    } catch (IOException e) {
+      throw failure(RequestFailures.ofDownload(master, e), e);
+    }
   }
 
   /**
@@ -191,7 +201,8 @@ public final class MasterClient {
   public Optional<InputStream> events(String path, String position, int turn)
       throws InterruptedException {
     Map<String, String> headers = position.isEmpty() ? Map.of() : Map.of("Last-Event-ID", position);
-    Call call = new Call("GET", path, BodyPublishers.noBody(), CONNECT_TIMEOUT, headers);
+    Call call =
+        new Call("GET", path, BodyPublishers.noBody(), HttpClients.CONNECT_TIMEOUT, headers);
     for (int n = 0; n < masters.size(); n++) {
       URI at = masters.get((turn + n) % masters.size());
       try {
@@ -269,20 +280,19 @@ public final class MasterClient {
   private <T> HttpResponse<T> follow(
       URI first, Call call, BodyHandler<T> form, BodyCloser<T> closer)
       throws IOException, InterruptedException {
-    LoggerFactory.getLogger(MasterClient.class)
-        .debug("{} {} must be answered within {}", call.method(), call.path(), call.within());
     URI base = first;
     for (int sent = 0; ; sent++) {
       URI at = MasterUrls.at(base, call.path());
       HttpRequest.Builder request =
           MasterUrls.request(at).timeout(call.within()).method(call.method(), call.body());
+      request.header("Prefer", "wait=" + call.within().toSeconds()); // RFC 7240
       call.headers().forEach(request::header);
       access.authorization(at).ifPresent(header -> request.header("Authorization", header));
       HttpRequest built = request.build();
       proxyNote = ProxyNote.of(built.uri());
       HttpResponse<T> response;
       try {
-        response = http.send(built, form);
+        response = http.of(at).send(built, form);
       } catch (IOException e) {
         throw SchemeMismatchException.explain(base, e);
       }

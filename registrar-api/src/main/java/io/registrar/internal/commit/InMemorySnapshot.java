@@ -7,6 +7,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.StoredRecord;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A snapshot of a registry held in memory. */
 public final class InMemorySnapshot extends AbstractSnapshot {
@@ -15,8 +16,12 @@ public final class InMemorySnapshot extends AbstractSnapshot {
   private volatile boolean closed;
 
   public InMemorySnapshot(Registry registry, Header header) {
+    this(registry, header, registry.stored());
+  }
+
+  InMemorySnapshot(Registry registry, Header header, Stream<StoredRecord> selected) {
     super(registry.version(), registry.epoch(), header);
-    this.records = registry.stored().iterator();
+    this.records = selected.iterator();
   }
 
   @Override

@@ -23,6 +23,7 @@ import io.registrar.internal.recovery.RegistrarSetup;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
+import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Snapshot;
@@ -159,7 +160,7 @@ public final class LeadingRegistrar implements Registrar {
 
   @Override
   public Snapshot snapshot() {
-    return commits.snapshot();
+    return commits.snapshot(Records::stored);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.registrar.internal.login;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -23,9 +24,12 @@ public final class MasterAccess {
   private final Set<String> given;
   private final Login login;
   private final boolean certified;
-  private final SSLContext tls;
 
-  private MasterAccess(Set<String> given, Login login, boolean certified, SSLContext tls) {
+  /** Null while it is the JDK's default, and nobody has needed it. */
+  private volatile @Nullable SSLContext tls;
+
+  private MasterAccess(
+      Set<String> given, Login login, boolean certified, @Nullable SSLContext tls) {
     this.given = given;
     this.login = login;
     this.certified = certified;
@@ -83,7 +87,11 @@ public final class MasterAccess {
         masters.stream().map(MasterAccess::folder).collect(Collectors.toUnmodifiableSet()),
         Login.read(Optional.ofNullable(files.credential()), environment),
         files.authority() != null,
-        Pem.client(Optional.ofNullable(files.authority()), own));
+        files.authority() == null
+                && own.isEmpty()
+                && masters.stream().allMatch(it -> "http".equals(it.getScheme()))
+            ? null
+            : Pem.client(Optional.ofNullable(files.authority()), own));
   }
 
   /** The {@code Authorization} header for a request, if this address is trusted. */
@@ -103,7 +111,16 @@ public final class MasterAccess {
 
   /** The TLS context for connections to the masters. */
   public SSLContext tls() {
-    return tls;
+    SSLContext context = tls;
+    if (context == null) {
+      try {
+        context = Pem.client(Optional.empty(), Optional.empty());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e.getMessage(), e);
+      }
+      tls = context;
+    }
+    return context;
   }
 
   private boolean isTrusted(URI at) {

@@ -2,13 +2,8 @@ package io.registrar.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpServer;
 import io.registrar.Progress;
-import io.registrar.cli.member.MasterClient;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.testing.TestRegistrar;
@@ -23,22 +18,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
 /**
  * Every verb waits longer than a master with default settings may take, so that the operator gets
- * the master's reason. The verbs are found in the command, and their limits in its log.
+ * the master's reason. The verbs are found in the command, and their limits in its requests.
  */
-@Isolated
 @Tag("slow")
 class AnswerLimitsTest {
   /** The arguments of the verbs that need some, and of the forms that send other requests. */
@@ -64,8 +57,9 @@ class AnswerLimitsTest {
           Map.entry("snapshot save", List.of("WORK/saved")),
           Map.entry("migrate", List.of("--registry=leveldb --work_dir=WORK/new")));
 
-  private final Logger log = (Logger) LoggerFactory.getLogger(MasterClient.class);
-  private final ListAppender<ILoggingEvent> requests = new ListAppender<>();
+  private record Request(String method, URI path, Duration limit) {}
+
+  private final List<Request> requests = new CopyOnWriteArrayList<>();
   @TempDir private Path work;
   private HttpServer master;
 
@@ -79,21 +73,21 @@ class AnswerLimitsTest {
     master.createContext(
         "/",
         exchange -> {
+          long seconds =
+              Long.parseLong(exchange.getRequestHeaders().getFirst("Prefer").replace("wait=", ""));
+          requests.add(
+              new Request(
+                  exchange.getRequestMethod(),
+                  exchange.getRequestURI(),
+                  Duration.ofSeconds(seconds)));
           exchange.sendResponseHeaders(503, -1);
           exchange.close();
         });
     master.start();
-    requests.start();
-    log.addAppender(requests);
-    log.setAdditive(false);
-    log.setLevel(Level.DEBUG);
   }
 
   @AfterEach
   void stop() {
-    log.setLevel(null);
-    log.setAdditive(true);
-    log.detachAppender(requests);
     master.stop(0);
   }
 
@@ -122,12 +116,11 @@ class AnswerLimitsTest {
     Main.run(new PrintWriter(said), new PrintWriter(said), arguments.toArray(String[]::new));
 
     int judged = 0;
-    for (ILoggingEvent event : requests.list) {
-      Object[] it = event.getArgumentArray();
-      if (it.length == 3 && isReported(command, it[0].toString(), it[1].toString())) {
-        assertThat((Duration) it[2])
-            .as("'%s' waits for %s %s", command, it[0], it[1])
-            .isGreaterThan(MasterLimits.of(it[0].toString(), URI.create(it[1].toString())));
+    for (Request it : requests) {
+      if (isReported(command, it.method, it.path.toString())) {
+        assertThat(it.limit)
+            .as("'%s' waits for %s", command, it)
+            .isGreaterThan(MasterLimits.of(it.method, it.path));
         judged++;
       }
     }

@@ -35,6 +35,7 @@ final class MasterLimits {
     return switch (route) {
       case "GET /logging", "PUT /logging" -> Duration.ZERO;
       case "GET /members", "GET /upgrade" -> findLeader;
+      case "GET /records" -> sum(COPY, findLeader);
       case "GET /status" ->
           sum(COPY, findLeader, limit(ADMIN + "state.StorageInfo", "HEAD_TIMEOUT"));
       case "GET /snapshot" -> limit(ADMIN + "route.SnapshotResource", "READ_WITHIN");

@@ -15,18 +15,23 @@ import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.internal.DamageAdvice;
 import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.record.Records;
 import io.registrar.snapshot.SavePacer;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.DamagedException;
+import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.StoredRecord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +55,7 @@ record SnapshotResource(Leader leader, StorageInfo storageInfo) implements Resou
   }
 
   private void write(Context ctx, Selection only, OutputStream out) throws IOException {
-    try (Snapshot snapshot = snapshot()) {
+    try (Snapshot snapshot = snapshot(only)) {
       if (!snapshot.header().isEmpty()) {
         PrivateKinds.of(ctx).admitStored(ctx, RegistryHeader.of(snapshot.header()));
       }
@@ -74,12 +79,21 @@ record SnapshotResource(Leader leader, StorageInfo storageInfo) implements Resou
         : leader.registrar().map(SavePacer::yieldingTo).orElse(Progress.NONE);
   }
 
-  private Snapshot snapshot() throws StorageException {
+  private Snapshot snapshot(Selection only) throws StorageException {
     Optional<Registrar> registrar = leader.registrar();
     if (registrar.isPresent()) {
-      return registrar.get().snapshot();
+      return LeadingRegistrar.of(registrar.get()).commits.snapshot(all -> select(all, only));
     }
     Storage storage = storageInfo.storage().orElseThrow(NotLeadingException::new);
     return storage.read(READ_WITHIN);
+  }
+
+  /** At least the selected records, without a walk through those of other kinds. */
+  private static Stream<StoredRecord> select(Records all, Selection only) {
+    if (only.kind().isEmpty() || only.id().isEmpty()) {
+      return only.kind().map(all::stored).orElseGet(all::stored);
+    }
+    RecordKey key = new RecordKey(only.kind().get(), only.id().get());
+    return all.bytes(key).map(value -> new StoredRecord(key, value)).stream();
   }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * in the class that was asked, so a class of the JDK or of a container would keep the loader of an
  * application that has been undeployed.
  */
-abstract class ClassCache<T> extends ClassValue<T> {
+public abstract class ClassCache<T> extends ClassValue<T> {
   private final Map<Class<?>, T> ofParentLoaders = new ConcurrentHashMap<>();
 
   @Override

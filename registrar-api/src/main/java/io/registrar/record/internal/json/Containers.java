@@ -83,10 +83,11 @@ record Containers(ValueComparison comparison, Declared declared) {
       return new Twins(comparison).inOrder(entries(put), entries(back));
     }
     for (Map.Entry<?, ?> entry : put.entrySet()) {
-      if (!(entry.getKey() instanceof String key && back.containsKey(key))) {
+      Object other = entry.getKey() instanceof String key ? back.get(key) : null;
+      if (other == null && !(entry.getKey() instanceof String key && back.containsKey(key))) {
         return new Twins(comparison).match(entries(put), entries(back));
       }
-      Loss loss = comparison.of(entry.getValue(), back.get(key));
+      Loss loss = comparison.of(entry.getValue(), other);
       if (loss != null) {
         return loss;
       }

@@ -1,6 +1,5 @@
 package io.registrar.record.internal.json;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -11,34 +10,44 @@ import org.jspecify.annotations.Nullable;
 
 /** The elements of a JSON array or the entries of an object, in the bytes that hold them. */
 final class Members {
-  private record Member(byte[] json, @Nullable Object key) {}
-
   private final byte[] text;
   private final int start;
-  private final List<byte[]> members = new ArrayList<>();
+  private final byte[] unsorted;
+
+  /** Member i of {@link #unsorted} runs from {@code begins[i]} to the comma before the next. */
+  private int[] begins = new int[8];
+
+  private int count;
 
   /** Finds those between the offsets, where a comma after a type's id may come first. */
   Members(byte[] text, int start, int end) {
     this.text = text;
     this.start = start < end && text[start] == ',' ? start + 1 : start;
-    int from = this.start;
+    byte[] json = Arrays.copyOfRange(text, this.start, end);
+    unsorted = json;
     int depth = 0;
-    for (int i = from; i < end; i++) {
-      byte next = text[i];
+    for (int i = 0; i < json.length; i++) {
+      byte next = json[i];
       if (next == '"') {
         do {
-          i += text[i] == '\\' ? 2 : 1;
-        } while (i < end && text[i] != '"');
+          i += json[i] == '\\' ? 2 : 1;
+        } while (i < json.length && json[i] != '"');
       } else if (next == '[' || next == '{') {
         depth++;
       } else if (next == ']' || next == '}') {
         depth--;
       } else if (next == ',' && depth == 0) {
-        members.add(Arrays.copyOfRange(text, from, i));
-        from = i + 1;
+        endMemberAt(i);
       }
     }
-    members.add(Arrays.copyOfRange(text, from, end));
+    endMemberAt(json.length);
+  }
+
+  private void endMemberAt(int end) {
+    if (++count == begins.length) {
+      begins = Arrays.copyOf(begins, 2 * count);
+    }
+    begins[count] = end + 1;
   }
 
   /**
@@ -47,35 +56,44 @@ final class Members {
    * @param all the set or map that they stand for
    * @param names those of a map's entries, which a serializer may have filtered or sorted
    */
+  @SuppressWarnings("unchecked") // checked by areComparable
   void sortAs(Object all, List<String> names) {
     if (all instanceof Map<?, ?> map) {
-      boolean ofTexts = map.keySet().iterator().next() instanceof String;
-      sortBy(ofTexts ? names.toArray() : map.keySet().toArray());
-    } else if (members.size() == ((Set<?>) all).size()) { // or a serializer has given it a form
-      members.sort(Arrays::compareUnsigned);
-    }
-    int at = start;
-    for (byte[] member : members) {
-      if (at > start) {
-        text[at++] = ',';
-      }
-      System.arraycopy(member, 0, text, at, member.length);
-      at += member.length;
+      Object[] keys =
+          (map.keySet().iterator().next() instanceof String ? names : map.keySet()).toArray();
+      sort(
+          keys.length == count && areComparable(keys)
+              ? (one, other) -> ((Comparable<Object>) keys[one]).compareTo(keys[other])
+              : this::compareBytes);
+    } else if (count == ((Set<?>) all).size()) { // or a serializer has given it a form
+      sort(this::compareBytes);
     }
   }
 
-  @SuppressWarnings("unchecked") // checked by areComparable
-  private void sortBy(@Nullable Object[] keys) {
-    if (keys.length != members.size() || !areComparable(keys)) {
-      members.sort(Arrays::compareUnsigned);
-      return;
+  private void sort(Comparator<Integer> by) {
+    Integer[] order = new Integer[count];
+    for (int i = 0; i < count; i++) {
+      order[i] = i;
     }
-    Member[] sorted = new Member[keys.length];
-    Arrays.setAll(sorted, i -> new Member(members.get(i), keys[i]));
-    Arrays.sort(sorted, Comparator.comparing(member -> (Comparable<Object>) member.key));
-    for (int i = 0; i < sorted.length; i++) {
-      members.set(i, sorted[i].json);
+    Arrays.sort(order, by);
+    int at = start;
+    for (int member : order) {
+      if (at > start) {
+        text[at++] = ',';
+      }
+      int length = end(member) - begins[member];
+      System.arraycopy(unsorted, begins[member], text, at, length);
+      at += length;
     }
+  }
+
+  private int compareBytes(int one, int other) {
+    return Arrays.compareUnsigned(
+        unsorted, begins[one], end(one), unsorted, begins[other], end(other));
+  }
+
+  private int end(int member) {
+    return begins[member + 1] - 1;
   }
 
   private static boolean areComparable(@Nullable Object[] keys) {

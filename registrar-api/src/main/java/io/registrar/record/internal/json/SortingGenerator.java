@@ -40,7 +40,7 @@ final class SortingGenerator extends JsonGeneratorDelegate {
 
   private static final class Text extends ByteArrayOutputStream {
     Text() {
-      super(256);
+      super(512);
     }
 
     byte[] array() {

@@ -51,7 +51,9 @@ final class ValueComparison {
 
   /** The first difference, or null. */
   @Nullable Loss of(@Nullable Object put, @Nullable Object back) {
-    if (put == back || (put instanceof String && put.equals(back))) {
+    if (put == back
+        || ((put instanceof String || put instanceof Double || put instanceof Long)
+            && put.equals(back))) {
       return null;
     } else if (back == null) {
       return Loss.ABSENT;
@@ -132,7 +134,9 @@ final class ValueComparison {
     Declared outer = declared;
     boolean noted = put instanceof Record; // a cycle passes through another class too
     Loss loss = null;
-    for (Slot slot : shape.slots()) {
+    List<Slot> slots = shape.slots();
+    for (int i = 0; i < slots.size(); i++) {
+      Slot slot = slots.get(i);
       Object one = slot.in(put);
       Object other = slot.in(back);
       boolean scalar = one instanceof String || slot.unset() != null;
