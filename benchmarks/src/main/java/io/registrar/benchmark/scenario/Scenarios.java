@@ -64,6 +64,7 @@ public final class Scenarios {
     all.put("expiry-log", ExpiryScenario::run);
     all.put("mariadb", MariaDbScenario::run);
     all.put("socket", SocketScenario::run);
+    all.put("wide", WideScenario::run);
     all.put("masters", HttpScenario::run);
     return Map.copyOf(all);
   }
