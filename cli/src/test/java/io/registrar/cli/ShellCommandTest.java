@@ -61,6 +61,23 @@ class ShellCommandTest {
   }
 
   @Test
+  void aListStopsQuietlyWhenItsReaderHasEnough() throws Exception {
+    LevelDbMaster.admitsMany(Files.createDirectory(directory.resolve("work")), 5_000);
+    String list = "r list agent --registry=leveldb --work_dir=work";
+    assertThat(sh(0, "{ " + list + "; echo status $? >&2; } | head -1 | cut -c1-2").lines())
+        .containsExactlyInAnyOrder("ID", "status 0");
+    assertThat(sh(3, list + " >/dev/full")).contains("standard output cannot be written");
+  }
+
+  @Test
+  void aReadAtAMasterLoadsNoStorageNoTlsAndNoOtherVerb() throws Exception {
+    sh(3, "JDK_JAVA_OPTIONS=-Xlog:class+load:loaded r get agent a1 --master=http://127.0.0.1:1");
+    assertThat(Files.readString(directory.resolve("loaded")))
+        .contains("GetVerb")
+        .doesNotContain("LevelDbStorageProvider", "SSLContextImpl", "RestoreVerb", "logback");
+  }
+
+  @Test
   void loginsThatAreAddedAtOnceAreAllThere() throws Exception {
     Path file =
         Files.writeString(directory.resolve("logins"), "x agent certificate\n".repeat(50_000));

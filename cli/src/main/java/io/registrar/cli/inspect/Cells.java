@@ -1,19 +1,25 @@
 package io.registrar.cli.inspect;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.registrar.spi.StoredRecord;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /** [Internal] Formats the fields of a record of any kind as table cells. */
 public final class Cells {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .disable(JsonFactory.Feature.CHARSET_DETECTION)
+          .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+          .build();
   private static final int SHOWN_BYTES = 32;
 
   private Cells() {}
@@ -22,32 +28,32 @@ public final class Cells {
   static Map<String, String> of(StoredRecord record) {
     Map<String, String> cells = new LinkedHashMap<>();
     cells.put("id", printable(record.key().id()));
-    JsonNode value = read(record.value());
-    if (value != null && value.isObject()) {
-      value
-          .properties()
-          .forEach(field -> cells.putIfAbsent(field.getKey(), text(field.getValue())));
-    } else {
-      cells.put("value", value == null ? bytes(record.value()) : text(value));
+    byte[] value = record.value();
+    try (JsonParser json = JSON.createParser(value)) {
+      JsonToken first = json.nextToken();
+      if (first == JsonToken.START_OBJECT) {
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+          json.nextToken();
+          cells.putIfAbsent(printable(name), text(json, value));
+        }
+      } else {
+        cells.put("value", first == null ? bytes(value) : text(json, value));
+      }
+    } catch (IOException e) { // an embedder's own codec need not write JSON
+      cells.keySet().retainAll(Set.of("id"));
+      cells.put("value", bytes(value));
     }
     return cells;
   }
 
-  private static @Nullable JsonNode read(byte[] value) {
-    try {
-      JsonNode node = JSON.readTree(value);
-      return node.isMissingNode() ? null : node;
-    } catch (JsonProcessingException e) {
-      return null; // an embedder's own codec need not write JSON
-    } catch (IOException e) {
-      throw new IllegalStateException("bytes in memory cannot be read", e);
+  /** An object or an array is shown as it is stored. */
+  private static String text(JsonParser json, byte[] stored) throws IOException {
+    if (json.currentToken().isScalarValue()) {
+      return printable(json.getText());
     }
-  }
-
-  private static String text(JsonNode value) {
-    return value.isTextual()
-        ? printable(value.asText())
-        : value.isContainerNode() && value.isEmpty() ? "-" : printable(value.toString());
+    int start = (int) json.currentTokenLocation().getByteOffset();
+    int length = (int) json.skipChildren().currentLocation().getByteOffset() - start;
+    return length == 2 ? "-" : printable(new String(stored, start, length, UTF_8));
   }
 
   private static String bytes(byte[] value) {

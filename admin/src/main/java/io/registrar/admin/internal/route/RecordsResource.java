@@ -13,9 +13,7 @@ import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.RecordKey;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -71,17 +69,11 @@ record RecordsResource(ReadSource source) implements Resource {
       return one.filter(key -> records.valueBytes(key) >= 0).stream().toList();
     }
     String search = query.find("search").orElse("").toLowerCase(Locale.ROOT);
-    String after = query.find("after").orElse("");
-    List<RecordKey> found = new ArrayList<>();
-    Iterator<RecordKey> keys = records.differences(Records.EMPTY, kind); // copies no value
-    while (found.size() < limit && keys.hasNext()) {
-      RecordKey key = keys.next();
-      if (RecordKey.compareIds(key.id(), after) > 0
-          && key.id().toLowerCase(Locale.ROOT).contains(search)) {
-        found.add(key);
-      }
-    }
-    return found;
+    return records
+        .keysAfter(kind, query.find("after").orElse(""))
+        .filter(key -> key.id().toLowerCase(Locale.ROOT).contains(search))
+        .limit(limit)
+        .toList();
   }
 
   private static void write(JsonGenerator json, byte[] value, int most) throws IOException {

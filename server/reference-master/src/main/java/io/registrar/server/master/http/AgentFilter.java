@@ -5,6 +5,9 @@ import io.registrar.admin.internal.http.RequestException;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
 import io.registrar.record.Drain;
+import io.registrar.record.RecordIndex;
+import io.registrar.record.Registry;
+import io.registrar.spi.RecordKey;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Selects the agents that meet all given conditions.
@@ -63,6 +67,26 @@ record AgentFilter(
                           + text
                           + "'"));
     }
+  }
+
+  /** Leaves out the usual status, so that it stays small. */
+  private static final RecordIndex<Agent> BY_STATUS =
+      RecordIndex.of(
+          Agent.TYPE,
+          agent ->
+              Arrays.stream(Status.values())
+                  .filter(status -> status != Status.REGISTERED && status.predicate.test(agent))
+                  .map(Status::name)
+                  .collect(Collectors.toSet()));
+
+  /** The agents that meet the conditions and come after this id, in order. */
+  Stream<Agent> select(Registry registry, String after) {
+    return state
+        .filter(status -> status != Status.REGISTERED)
+        .map(status -> registry.lookUp(BY_STATUS, status.name()).stream())
+        .map(some -> some.filter(agent -> RecordKey.compareIds(agent.id(), after) > 0))
+        .orElseGet(() -> registry.after(Agent.TYPE, after))
+        .filter(this);
   }
 
   static AgentFilter read(Query query) {

@@ -45,9 +45,7 @@ record AgentListResource(ReadSource readSource) implements Resource {
     int limit = query.count("limit", MAX_LIMIT, DEFAULT_LIMIT);
     OptionalInt skip = query.findNonNegative("skip");
     Registry registry = readSource.registry(ctx);
-    Stream<Agent> agents =
-        after.map(id -> registry.after(Agent.TYPE, id)).orElseGet(() -> registry.all(Agent.TYPE));
-    Iterator<Agent> matching = agents.filter(filter).iterator();
+    Iterator<Agent> matching = filter.select(registry, after.orElse("")).iterator();
     JsonResponses.stream(
         ctx,
         json -> {
