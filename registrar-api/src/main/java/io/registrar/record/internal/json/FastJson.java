@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes the built-in records' JSON, in the form that they usually have, without Jackson,
  * whose class loading and compilation would be most of a cold start. Without this class, a start
- * with 100,000 agents takes 1.6 times as long. Thread-safe.
+ * with 100,000 agents takes 1.5 times as long. Thread-safe.
  *
  * <p>Jackson defines the format. This class gives exactly Jackson's result or none: it declines
  * white space, escapes, text outside ASCII, unknown or reordered fields, and every invalid value.
