@@ -2,28 +2,28 @@
 import {element} from "./element.js";
 import {get, path} from "./http.js";
 import {link} from "./router.js";
-import {step, table} from "./components.js";
+import {idPage, idPager, named, table} from "./components.js";
 import {field, filterForm, searchField} from "./filters.js";
-import {number, pairs, rounded} from "./format.js";
+import {pairs, rounded} from "./format.js";
+import {exact} from "./text.js";
 
 const PAGE_SIZE = 50;
-const STATES = ["registered", "unreachable", "gone", "deactivated", "draining", "drained"];
+const STATES = ["registered", "unreachable", "gone", "deactivated", "draining", "drained", "draining_or_drained"];
 const FILTERS = ["search", "state", "attribute", "machine"];
 
 export async function agents({parameters}) {
   const filters = Object.fromEntries(FILTERS.map(name => [name, parameters[name] ?? ""]));
-  const skip = Math.max(0, Number.parseInt(parameters.skip ?? "0", 10) || 0);
-  const found = await get(path("agents", {...filters, skip, limit: PAGE_SIZE}));
+  const found = await get(path("agents", {...filters, limit: PAGE_SIZE}) + idPage(parameters));
   return {
     title: "Agents",
     content: [
       form(filters),
-      pager(filters, skip, found),
+      idPager("agents", found, found.agents.map(agent => agent.id), page => link("agents", undefined, {...filters, ...page})),
       table("agents", ["Agent", "State", "Machine", "Attributes", "Resources"], found.agents.map(agent => [
         agent.id,
-        element("a", {href: link("agents", agent.id)}, agent.id),
+        named(agent.id, link("agents", agent.id)),
         agentState(agent),
-        element("a", {href: link("agents", undefined, {machine: agent.hostname})}, agent.hostname),
+        named(agent.hostname, link("agents", undefined, {machine: agent.hostname})),
         pairs(agent.attributes).map(([name, value]) => attribute(name, value)),
         pairs(agent.resources).map(([name, amount]) => `${rounded(amount)} ${name}`).join(", "),
       ])),
@@ -33,7 +33,7 @@ export async function agents({parameters}) {
 
 /** An attribute, linked to all agents that have it. */
 export function attribute(name, value) {
-  return [element("a", {class: "chip", href: link("agents", undefined, {attribute: `${name}=${value}`})}, `${name}=${value}`), " "];
+  return [element("a", {class: "chip", href: link("agents", undefined, {attribute: `${name}=${value}`})}, `${exact(name)}=${exact(value)}`), " "];
 }
 
 /** An agent's state as text; the colour adds no information. */
@@ -49,17 +49,7 @@ function form(filters) {
   return filterForm(wanted => link("agents", undefined, wanted),
     typed("search", "Search", "agent ID or host name"),
     field("State", element("select", {name: "state"}, element("option", {value: ""}, "any"),
-      STATES.map(state => element("option", {value: state, selected: state === filters.state}, state)))),
+      STATES.map(state => element("option", {value: state, selected: state === filters.state}, state.replaceAll("_", " "))))),
     typed("attribute", "Attribute", "rack=r1, or rack"),
     typed("machine", "Machine", "exact host name"));
-}
-
-function pager(filters, skip, {matching, agents}) {
-  const last = Math.max(0, Math.ceil(matching / PAGE_SIZE) - 1) * PAGE_SIZE;
-  const to = (name, skip, isPossible) => step(name, isPossible && link("agents", undefined, {...filters, skip: skip || undefined}));
-  const shown = agents.length === 0 ? "none" : `${number(skip + 1)}–${number(skip + agents.length)}`;
-  return element("nav", {class: "pager", "aria-label": "Pages of agents", "data-key": "pager"},
-    element("span", {role: "status"}, `${shown} of ${number(matching)}`),
-    to("First", 0, skip > 0), to("Previous", Math.max(0, skip - PAGE_SIZE), skip > 0),
-    to("Next", skip + PAGE_SIZE, skip + agents.length < matching), to("Last", last, skip < last));
 }

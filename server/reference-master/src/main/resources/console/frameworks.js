@@ -1,7 +1,8 @@
 /** The frameworks that run tasks on the cluster. */
 import {element} from "./element.js";
 import {get} from "./http.js";
-import {table} from "./components.js";
+import {named, table} from "./components.js";
+import {exact} from "./text.js";
 import {count, duration, number} from "./format.js";
 
 const MAX_ROWS = 500;
@@ -14,7 +15,7 @@ export async function frameworks() {
       element("p", {class: "soft"}, count(frameworks.length, "framework")
         + (frameworks.length > MAX_ROWS ? `; showing the first ${number(MAX_ROWS)}` : "")),
       table("frameworks", ["Framework", "ID", "User", "Roles", "Failover timeout"], frameworks.slice(0, MAX_ROWS).map(one => [
-        one.id, element("b", null, one.name), one.id, one.user || "–", (one.roles ?? []).join(", ") || "–",
+        one.id, element("b", null, named(one.name)), named(one.id), named(one.user || "–"), (one.roles ?? []).map(exact).join(", ") || "–",
         one.failoverTimeout ? duration(one.failoverTimeout) : "none",
       ])),
     ],

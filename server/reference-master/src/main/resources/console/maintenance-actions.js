@@ -1,10 +1,15 @@
 /** Maintenance actions: schedule, take down, bring up and cancel. */
+import {InputError} from "./dialog.js";
+import {count} from "./format.js";
+import {get, path, tryGet} from "./http.js";
+import {exact} from "./text.js";
+import {entered, enteredDuration, inputValue, time, TIME_INPUT, ZONE} from "./time.js";
 
-const DEFAULT_NOTICE_MILLIS = 3_600_000;
+const HOUR_MILLIS = 3_600_000;
+const CHECK_THE_NAME = "No agent is registered on it; check its name.";
 
 /** Creates a separate schedule, so that no other is changed. */
 export function scheduleMaintenance(defaults) {
-  const scheduleName = `console-${Date.now()}`;
   return {
     name: "Schedule maintenance…",
     dialog: {
@@ -12,62 +17,89 @@ export function scheduleMaintenance(defaults) {
       paragraphs: ["Frameworks are asked to vacate the machine. It stays up until an operator takes it down."],
       fields: [
         ["hostname", "Host name", {type: "text", value: defaults.hostname ?? "", required: true, autocomplete: "off"}],
-        ["start", "Start (UTC)", {type: "datetime-local", value: defaultStart(), required: true}],
-        ["hours", "Duration in hours (empty: indefinite)", {type: "number", min: 0, step: 1}],
+        ["start", `Start (${ZONE})`, {...TIME_INPUT, value: inputValue(Date.now() + HOUR_MILLIS), required: true}],
+        ["hours", "Duration in hours (empty: indefinite)", {type: "number", min: 0.01, max: 1e6, step: "any"}],
       ],
       confirmLabel: "Schedule",
     },
     request: ({hostname, start, hours}) => ["PUT", "maintenance/schedule", {
-      name: scheduleName,
-      windows: [{machines: [{hostname}], unavailability: {start: new Date(`${start}Z`).toISOString(), ...(hours === "" ? {} : {duration: `PT${hours}H`})}}],
+      name: `console-${crypto.getRandomValues(new BigUint64Array(1))[0].toString(36)}`,
+      windows: [{machines: [{hostname}], unavailability: unavailability(entered(start), hours)}],
     }],
-    success: ({schedule}) => `${schedule.windows.flatMap(window => window.machines).map(machine).join(", ")} is scheduled for maintenance.`,
+    success: async ({schedule: {windows: [{machines: [id], unavailability}]}}) => {
+      const done = `${machine(id)} is scheduled for maintenance from ${time(unavailability.start)}.`;
+      const {agents} = await tryGet(path("maintenance/status", {machine: id.hostname, agents: true}));
+      return agents?.[keyOf(id)] === 0 ? [`${done} ${CHECK_THE_NAME}`, "warn"] : [done];
+    },
   };
 }
 
-export function takeDown({id}) {
+function unavailability(start, hours) {
+  if (hours === "") return {start};
+  const end = Date.parse(start) + Number(hours) * HOUR_MILLIS;
+  if (end <= Date.now()) throw new InputError(`That window is over: it has ended at ${time(end)}.`);
+  return {start, duration: enteredDuration(hours, 3600)};
+}
+
+/** @param agents how many are registered on it */
+export function takeDown(shown, agents) {
+  const {id} = shown;
   return {
     name: "Take down…",
     dialog: {
       title: `Take ${machine(id)} down?`,
-      paragraphs: ["Its agents are removed, and none can register on it until it is brought up."],
+      paragraphs: [
+        "Its agents are removed, and none can register on it until it is brought up.",
+        agents === 0 ? CHECK_THE_NAME : `It has ${count(agents, "registered agent")} now.`,
+      ],
       confirmLabel: "Take machine down",
       tone: "bad",
     },
+    isCurrent: () => isCurrent(shown),
     request: () => ["POST", "machine/down", {machines: [id]}],
-    success: ({removedAgents}) => `${machine(id)} is down; agents removed: ${removedAgents.length}.`,
+    success: ({removedAgents}) => removedAgents.length === 0 ? [`${machine(id)} is down, but had no agent; check its name.`, "warn"]
+      : [`${machine(id)} is down; agents removed: ${removedAgents.length}.`],
   };
 }
 
-export function bringUp({id}) {
+export function bringUp(shown) {
+  const {id} = shown;
   return {
     name: "Bring up…",
     dialog: {title: `Bring ${machine(id)} up?`, paragraphs: ["Maintenance ends, and agents can register on it again."], confirmLabel: "Bring machine up"},
+    isCurrent: () => isCurrent(shown),
     request: () => ["POST", "machine/up", {machines: [id]}],
     success: `${machine(id)} is up.`,
   };
 }
 
-/** @param others the machines of the same schedule */
-export function cancelMaintenance({id, schedule}, others) {
+export function cancelMaintenance(shown) {
+  const {id, unavailability} = shown;
   return {
     name: "Cancel maintenance…",
     dialog: {
       title: `Cancel the maintenance of ${machine(id)}?`,
-      paragraphs: [others.length === 0 ? `The schedule '${schedule}' will be deleted.`
-        : `The schedule '${schedule}' will be deleted. It also covers: ${others.map(other => machine(other.id)).join(", ")}.`],
-      confirmLabel: "Delete schedule",
+      paragraphs: [`It is scheduled from ${time(unavailability.start)}. Other machines of its schedule stay scheduled.`],
+      confirmLabel: "Cancel its maintenance",
     },
-    request: () => ["PUT", "maintenance/schedule", {name: schedule, windows: []}],
-    success: `The schedule '${schedule}' was deleted.`,
+    isCurrent: () => isCurrent(shown),
+    request: () => ["POST", "machine/cancel", {machines: [id]}],
+    success: `The maintenance of ${machine(id)} is cancelled.`,
   };
 }
 
-function defaultStart() {
-  return new Date(Date.now() + DEFAULT_NOTICE_MILLIS).toISOString().slice(0, 16);
+/** Whether the machine still has this mode and this time. */
+async function isCurrent(shown) {
+  const facts = ({id, mode, unavailability}) => JSON.stringify([id, mode, unavailability]);
+  const {draining, down} = await get(path("maintenance/status", {machine: shown.id.hostname ?? shown.id.ip}));
+  return [...draining, ...down].some(now => facts(now) === facts(shown));
 }
 
-/** A machine as the registry names it. */
+/** The ID of a machine's record. */
+export function keyOf({hostname = "", ip}) {
+  return ip === undefined ? hostname : `${hostname}@${ip}`;
+}
+
 export function machine(id) {
-  return [id.hostname, id.ip].filter(Boolean).join(" at ");
+  return [id.hostname, id.ip].filter(Boolean).map(exact).join(" at ");
 }

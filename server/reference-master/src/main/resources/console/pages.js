@@ -6,7 +6,7 @@ import {orError, section, tiles} from "./components.js";
 import {number} from "./format.js";
 import {agents} from "./agents.js";
 import {agent} from "./agent.js";
-import {maintenance} from "./maintenance.js";
+import {maintenance, maintenanceEntry} from "./maintenance.js";
 import {roles} from "./roles.js";
 import {frameworks} from "./frameworks.js";
 
@@ -26,7 +26,11 @@ export async function ownOverview() {
 }
 
 export function ownLink(kind, id) {
-  return kind === "agent" ? link("agents", id) : undefined;
+  return kind === "agent" ? link("agents", id) : kind === "machine" ? link("maintenance") : undefined;
+}
+
+export function ownEntry(entry) {
+  return entry.subjectKind === "machine" ? maintenanceEntry(entry) : entry;
 }
 
 function agentTiles({agents}) {
@@ -35,7 +39,7 @@ function agentTiles({agents}) {
     ["registered", number(agents.registered), of("registered")],
     ["unreachable", number(agents.unreachable), of("unreachable"), agents.unreachable > 0 && "warn"],
     ["gone", number(agents.gone), of("gone")],
-    ["draining or drained", number(agents.draining), of("draining")],
+    ["draining or drained", number(agents.draining), of("draining_or_drained")],
     ["deactivated", number(agents.deactivated), of("deactivated")],
   ]);
 }

@@ -1,6 +1,6 @@
 /** The quotas and weights of roles. */
 import {tryGet} from "./http.js";
-import {orError, section, table} from "./components.js";
+import {named, orError, section, table} from "./components.js";
 import {pairs, rounded} from "./format.js";
 
 export async function roles() {
@@ -9,9 +9,9 @@ export async function roles() {
     title: "Quota and weights",
     content: [
       section("Quota", orError(quota, ({quotas}) => table("quotas", ["Role", "Guarantee", "Limit"],
-        quotas.map(one => [one.role, one.role, amounts(one.guarantees), amounts(one.limits)])))),
+        quotas.map(one => [one.role, named(one.role), amounts(one.guarantees), amounts(one.limits)])))),
       section("Weights", orError(weights, ({weights}) => table("weights", ["Role", "Weight"],
-        weights.map(one => [one.role, one.role, rounded(one.weight)])))),
+        weights.map(one => [one.role, named(one.role), rounded(one.weight)])))),
     ],
   };
 }

@@ -71,6 +71,23 @@ class InspectCommandTest {
     assertThat(terminal.succeed("history", "--id=a1", LEVELDB, there))
         .containsPattern("zoë +agent gone +a1 +h");
     assertThat(terminal.succeed("history", "--id=a2", LEVELDB, there)).isEmpty();
+    assertThat(
+            terminal.succeed(
+                "history",
+                "--kind=agent",
+                "--caller=zoë",
+                "--since=2020-01-01T00:00-08:00",
+                LEVELDB,
+                there))
+        .contains("agent gone");
+    for (String other :
+        new String[] {
+          "--kind=quota", "--caller=zoe", "--since=2999-01-01T00:00Z", "--until=2020-01-01T00:00Z"
+        }) {
+      assertThat(terminal.succeed("history", other, LEVELDB, there)).as(other).isEmpty();
+    }
+    assertThat(terminal.fail(ExitStatus.USAGE, "history", "--since=2027-01-05T09:00"))
+        .contains("--since", "offset");
     assertThat(terminal.succeed("history", "--output=json", LEVELDB, there))
         .contains("\"principal\":\"zoë\"");
   }

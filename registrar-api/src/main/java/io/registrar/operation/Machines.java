@@ -5,7 +5,11 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.Machine;
 import io.registrar.record.MachineId;
 import io.registrar.record.RecordIndex;
+import io.registrar.record.Unavailability;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,7 +21,39 @@ final class Machines {
           Machine.TYPE,
           machine -> machine.mode() == Machine.Mode.DOWN ? machine.id().names() : Set.of());
 
+  static final String CANCELLED = "maintenance cancelled";
+
+  // So that the history adds little to the commit of a schedule for a whole cluster.
+  private static final int MOST_NAMED = 500;
+  private static final int MOST_ENTRIES = 10;
+
   private Machines() {}
+
+  /** Writes a decision for each window of these machines, with its time. */
+  static void note(RegistryEdit edit, String action, List<Machine> machines) {
+    Map<String, List<String>> byWindow = new LinkedHashMap<>();
+    for (Machine machine : machines.subList(0, Math.min(MOST_NAMED, machines.size()))) {
+      Unavailability when = machine.unavailability();
+      String window =
+          "from "
+              + when.start()
+              + when.duration().map(it -> " for " + it).orElse("")
+              + ", in the schedule '"
+              + machine.schedule()
+              + "'";
+      byWindow.computeIfAbsent(window, any -> new ArrayList<>()).add(machine.id().text());
+    }
+    if (byWindow.size() <= MOST_ENTRIES && machines.size() <= MOST_NAMED) {
+      byWindow.forEach((window, ids) -> edit.decisions(action, Machine.TYPE, ids, window));
+    } else {
+      List<String> named = byWindow.values().stream().flatMap(List::stream).toList();
+      edit.decisions(
+          action,
+          Machine.TYPE,
+          named,
+          machines.size() + " machines, the first " + byWindow.keySet().iterator().next());
+    }
+  }
 
   /**
    * The scheduled machine that matches this id exactly or in part.

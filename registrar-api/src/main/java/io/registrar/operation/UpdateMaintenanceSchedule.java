@@ -7,6 +7,7 @@ import io.registrar.record.Machine;
 import io.registrar.record.MachineId;
 import io.registrar.record.MaintenanceSchedule;
 import io.registrar.record.MaintenanceWindow;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,6 +31,7 @@ public record UpdateMaintenanceSchedule(MaintenanceSchedule schedule)
         edit.all(Machine.TYPE)
             .filter(machine -> machine.schedule().equals(schedule.name()))
             .toList();
+    List<Machine> cancelled = new ArrayList<>();
     for (Machine machine : before) {
       if (!wanted.containsKey(machine.id().text())) {
         if (machine.mode() == Machine.Mode.DOWN) {
@@ -40,16 +42,20 @@ public record UpdateMaintenanceSchedule(MaintenanceSchedule schedule)
                   + "' is down and cannot leave the schedule: bring it up first");
         }
         edit.remove(Machine.TYPE, machine.id().text());
+        cancelled.add(machine);
       }
     }
+    List<Machine> scheduled = new ArrayList<>();
     for (Machine machine : wanted.values()) {
+      if (!edit.get(Machine.TYPE, machine.id().text())
+          .map(Machine::unavailability)
+          .equals(Optional.of(machine.unavailability()))) {
+        scheduled.add(machine);
+      }
       edit.put(Machine.TYPE, machine);
     }
-    edit.decision(
-        "maintenance scheduled",
-        Machine.TYPE,
-        schedule.name(),
-        schedule.windows().size() + " windows, " + wanted.size() + " machines");
+    Machines.note(edit, Machines.CANCELLED, cancelled);
+    Machines.note(edit, "maintenance scheduled", scheduled);
     return schedule;
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.Refusal;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
+import io.registrar.record.AuditEntry;
 import io.registrar.record.Machine;
 import io.registrar.record.MachineId;
 import io.registrar.record.MaintenanceSchedule;
@@ -15,6 +16,7 @@ import io.registrar.record.Unavailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,38 @@ class MaintenanceOperationsTest {
     performing.unchanged(schedule("default", window(TOMORROW, TWO)));
     performing.applied(schedule("default"));
     assertThat(schedules()).isEmpty();
+  }
+
+  @Test
+  void aCancellationTakesOnlyItsMachinesAndTheHistoryNamesThem() throws Exception {
+    performing.applied(schedule("default", window(TONIGHT, ONE)));
+    performing.applied(schedule("default", window(TONIGHT, ONE), window(TOMORROW, TWO)));
+    performing.applied(new StartMaintenance(List.of(TWO)));
+    performing.refused(Refusal.Cause.CONFLICT, new CancelMaintenance(List.of(ONE, TWO)));
+    performing.applied(new CancelMaintenance(List.of(ONE)));
+    assertThat(mode(ONE)).isEmpty();
+    assertThat(mode(TWO)).contains(Machine.Mode.DOWN);
+    assertThat(AuditEntry.history(performing.registry()).map(it -> it.action() + it.subjects()))
+        .endsWith(
+            "maintenance scheduled[one]",
+            "maintenance scheduled[two]",
+            "machine down[two]",
+            "maintenance cancelled[one]");
+  }
+
+  @Test
+  void aWindowForEachOfManyMachinesAddsLittleToTheHistory() throws Exception {
+    MaintenanceWindow[] windows = new MaintenanceWindow[2_000];
+    Arrays.setAll(
+        windows,
+        n ->
+            window(
+                new Unavailability(Instant.ofEpochSecond(n), Optional.empty()),
+                MachineId.named("m" + n)));
+    performing.applied(schedule("default", windows));
+    assertThat(AuditEntry.history(performing.registry()))
+        .hasSizeLessThan(10)
+        .anyMatch(it -> it.detail().startsWith("2000 machines, the first from 1970"));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.registrar.cli.inspect;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.OutputForm;
+import io.registrar.internal.audit.HistoryFilter;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.RecordType;
 import io.registrar.snapshot.Selection;
@@ -10,6 +11,7 @@ import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +23,36 @@ import picocli.CommandLine.Option;
 /** [Internal] {@code registrar history}: who did what to which records. */
 @Command(
     name = "history",
-    customSynopsis = "registrar history [--id=ID] [--master=URL | --registry=NAME OPTION...]",
+    customSynopsis = "registrar history [FILTER...] [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
     description = "Shows who did what, and when, oldest first.")
 public final class HistoryVerb extends InspectVerb {
   @Option(names = "--id", paramLabel = "ID", description = "Shows only entries about this record.")
   private @Nullable String id;
+
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      description = "Shows only entries about records of this kind.")
+  private @Nullable String kind;
+
+  @Option(
+      names = "--caller",
+      paramLabel = "NAME",
+      description = "Shows only what this user has done.")
+  private @Nullable String caller;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Shows only entries from this time on, such as 2027-01-05T09:00Z.")
+  private @Nullable String since;
+
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description = "Shows only entries before this time.")
+  private @Nullable String until;
 
   private final Map<String, StoredRecord> inOrder = new TreeMap<>();
   private RecordType<AuditEntry> reading = AuditEntry.TYPE;
@@ -43,11 +69,18 @@ public final class HistoryVerb extends InspectVerb {
   /** Merges two kinds: decisions are stored separately, so routine entries cannot evict them. */
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
+    HistoryFilter filter =
+        new HistoryFilter(
+            Optional.ofNullable(kind),
+            Optional.ofNullable(id),
+            Optional.ofNullable(caller),
+            time("--since", since),
+            time("--until", until));
     reading = AuditEntry.DECISION;
     super.call();
     reading = AuditEntry.TYPE;
     int status = super.call();
-    print();
+    print(filter);
     return status;
   }
 
@@ -59,11 +92,19 @@ public final class HistoryVerb extends InspectVerb {
     return ExitStatus.OK;
   }
 
-  private void print() {
+  private Optional<Instant> time(String option, @Nullable String text) {
+    try {
+      return Optional.ofNullable(text).map(HistoryFilter::time);
+    } catch (IllegalArgumentException e) {
+      throw misused(option + ": " + e.getMessage());
+    }
+  }
+
+  private void print(HistoryFilter filter) {
     Table table = new Table(out());
     for (StoredRecord record : inOrder.values()) {
       AuditEntry entry = AuditEntry.TYPE.codec().decode(record.value());
-      if (id != null && !entry.subjects().contains(id)) {
+      if (!filter.test(entry)) {
         continue;
       }
       if (form() == OutputForm.JSON) {

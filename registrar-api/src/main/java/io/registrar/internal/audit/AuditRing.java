@@ -140,6 +140,15 @@ public final class AuditRing {
     return detail.substring(0, pair ? MAX_DETAIL - 1 : MAX_DETAIL);
   }
 
+  /** Whether the subject of an entry is a record now. */
+  public static boolean exists(Records records, String kind, String subject) {
+    try {
+      return records.valueBytes(new RecordKey(kind, subject)) >= 0;
+    } catch (IllegalArgumentException e) {
+      return false; // a subject need not be a valid record key
+    }
+  }
+
   private static RecordKey keyOf(long sequence) {
     return AuditEntry.TYPE.key(AuditEntry.idOf(sequence));
   }

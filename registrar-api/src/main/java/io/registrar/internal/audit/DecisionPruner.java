@@ -114,15 +114,7 @@ record DecisionPruner(Duration retention, long after, long expired, PMap<Topic, 
   /** One for each subject that still exists. */
   private static Stream<Topic> topics(AuditEntry entry, Records records) {
     return entry.subjects().stream()
-        .filter(id -> exists(records, entry.subjectKind(), id))
+        .filter(id -> AuditRing.exists(records, entry.subjectKind(), id))
         .map(id -> new Topic(entry.action(), entry.subjectKind(), id));
-  }
-
-  private static boolean exists(Records records, String kind, String id) {
-    try {
-      return records.valueBytes(new RecordKey(kind, id)) >= 0;
-    } catch (IllegalArgumentException e) {
-      return false; // a subject need not be a valid record key
-    }
   }
 }

@@ -93,12 +93,15 @@ final class MaintenanceRules {
     return id.hostname().filter(agent.hostname()::equalsIgnoreCase).isPresent();
   }
 
-  static Rule stop(List<MachineId> ids) {
+  /**
+   * @param needed down for a machine to be brought up, and draining for a cancellation
+   */
+  static Rule end(List<MachineId> ids, Mode needed) {
     return world -> {
       List<MachineId> up = new ArrayList<>();
       for (MachineId id : ids) {
         Machine was = meant(world, id);
-        refuseIf(was.mode() != Mode.DOWN, CONFLICT);
+        refuseIf(was.mode() != needed, CONFLICT);
         world.machines.remove(was.id().text());
         up.add(was.id());
       }

@@ -3,6 +3,7 @@ package io.registrar.operation.model;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.AdmitFramework;
 import io.registrar.operation.AdmitResourceProvider;
+import io.registrar.operation.CancelMaintenance;
 import io.registrar.operation.DeactivateAgent;
 import io.registrar.operation.DrainAgent;
 import io.registrar.operation.MarkAgentDrained;
@@ -27,6 +28,7 @@ import io.registrar.operation.UpdateWeights;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.Drain;
 import io.registrar.record.Framework;
+import io.registrar.record.Machine;
 import io.registrar.record.MachineId;
 import io.registrar.record.MaintenanceSchedule;
 import io.registrar.record.MaintenanceWindow;
@@ -82,6 +84,7 @@ final class RandomSteps {
           this::start,
           this::start,
           this::stop,
+          this::cancel,
           this::quotas,
           this::weights,
           this::admitFramework,
@@ -206,7 +209,14 @@ final class RandomSteps {
 
   private Step stop() {
     List<MachineId> machines = machines();
-    return new Step(new StopMaintenance(machines), MaintenanceRules.stop(machines));
+    return new Step(
+        new StopMaintenance(machines), MaintenanceRules.end(machines, Machine.Mode.DOWN));
+  }
+
+  private Step cancel() {
+    List<MachineId> machines = machines();
+    return new Step(
+        new CancelMaintenance(machines), MaintenanceRules.end(machines, Machine.Mode.DRAINING));
   }
 
   private Step quotas() {

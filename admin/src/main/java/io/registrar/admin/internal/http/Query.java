@@ -72,6 +72,16 @@ public final class Query {
     return JsonBody.valid(() -> new Selection(find("kind"), find("id")));
   }
 
+  /** A switch, which is off by default. */
+  public boolean isTrue(String name) {
+    String text = values.getOrDefault(name, "false");
+    if (!text.equals("true") && !text.equals("false")) {
+      throw RequestException.malformed(
+          "the parameter '" + name + "' must be true or false; got '" + text + "'");
+    }
+    return text.equals("true");
+  }
+
   /** An optional non-negative integer. */
   public OptionalInt findNonNegative(String name) {
     String text = values.get(name);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.Page;
 import io.registrar.admin.internal.http.PrivateKinds;
 import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Serves {@code /records}: the counts by kind and, with {@code kind}, a page of its records. */
 record RecordsResource(ReadSource source) implements Resource {
@@ -31,13 +33,30 @@ record RecordsResource(ReadSource source) implements Resource {
   private void show(Context ctx) throws IOException {
     boolean paged = ctx.queryParam("kind") != null;
     Query query =
-        Query.of(ctx, paged ? List.of("kind", "id", "search", "after", "limit") : List.of("kind"));
+        Query.of(
+            ctx,
+            paged
+                ? List.of("kind", "id", "search", "after", "before", "counted", "limit")
+                : List.of("kind"));
     Optional<String> kind = query.selection().kind();
     int limit = query.count("limit", 1000, 50);
     int most = query.find("id").isPresent() ? BYTES_OF_ONE : BYTES_IN_A_PAGE;
     Registry registry = source.registry(ctx);
     Records records = registry.records();
-    List<RecordKey> keys = kind.map(one -> find(records, one, query, limit + 1)).orElse(List.of());
+    Optional<Page<RecordKey>> page =
+        kind.filter(any -> Page.isAskedFor(query) && query.find("id").isEmpty())
+            .map(
+                one ->
+                    Page.of(
+                        matching(records, one, "", query),
+                        RecordKey::id,
+                        query.find("after"),
+                        query.find("before"),
+                        limit));
+    List<RecordKey> keys =
+        page.map(Page::items)
+            .or(() -> kind.map(one -> find(records, one, query, limit + 1)))
+            .orElse(List.of());
     JsonResponses.stream(
         ctx,
         json -> {
@@ -48,7 +67,10 @@ record RecordsResource(ReadSource source) implements Resource {
             json.writeNumberField(each, records.count(each));
           }
           json.writeEndObject();
-          json.writeBooleanField("more", keys.size() > limit);
+          json.writeBooleanField("more", page.map(Page::hasMore).orElse(keys.size() > limit));
+          if (page.isPresent()) {
+            page.get().writePlace(json);
+          }
           json.writeArrayFieldStart("records");
           for (RecordKey key : keys.subList(0, Math.min(limit, keys.size()))) {
             json.writeStartObject();
@@ -68,12 +90,15 @@ record RecordsResource(ReadSource source) implements Resource {
     if (one.isPresent()) {
       return one.filter(key -> records.valueBytes(key) >= 0).stream().toList();
     }
+    return matching(records, kind, query.find("after").orElse(""), query).limit(limit).toList();
+  }
+
+  private static Stream<RecordKey> matching(
+      Records records, String kind, String after, Query query) {
     String search = query.find("search").orElse("").toLowerCase(Locale.ROOT);
     return records
-        .keysAfter(kind, query.find("after").orElse(""))
-        .filter(key -> key.id().toLowerCase(Locale.ROOT).contains(search))
-        .limit(limit)
-        .toList();
+        .keysAfter(kind, after)
+        .filter(key -> search.isEmpty() || key.id().toLowerCase(Locale.ROOT).contains(search));
   }
 
   private static void write(JsonGenerator json, byte[] value, int most) throws IOException {

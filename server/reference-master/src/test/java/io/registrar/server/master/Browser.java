@@ -137,6 +137,40 @@ final class Browser implements AutoCloseable {
     tell("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
   }
 
+  /** From now on every answer takes so much longer. */
+  void delay(Duration latency) {
+    tell("Network.enable", Map.of());
+    tell(
+        "Network.emulateNetworkConditions",
+        Map.of(
+            "offline",
+            false,
+            "latency",
+            latency.toMillis(),
+            "downloadThroughput",
+            -1,
+            "uploadThroughput",
+            -1));
+  }
+
+  void liveIn(String zone) {
+    tell("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+  }
+
+  /** Gives the field of this name a value, as if it were typed. */
+  void type(String field, String value) {
+    run(
+        """
+        {
+          const field = document.querySelector("[name=%s]");
+          field.focus();
+          field.value = %s;
+          field.dispatchEvent(new Event("input", {bubbles: true}));
+        }
+        """
+            .formatted(field, JSON.valueToTree(value)));
+  }
+
   /** How large the page is from now on. */
   void resize(int width, int height) {
     tell(

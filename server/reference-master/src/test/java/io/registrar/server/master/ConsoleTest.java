@@ -97,13 +97,7 @@ class ConsoleTest {
     browser.awaitText("1–50 of 61");
     browser.press("Next");
     browser.awaitText("51–61 of 61");
-    browser.run(
-        """
-        const search = document.querySelector("[name=search]");
-        search.focus();
-        search.value = "AGENT-1";
-        search.dispatchEvent(new Event("input", {bubbles: true}));
-        """);
+    browser.type("search", "AGENT-1");
     browser.awaitText("1–11 of 11");
     assertThat(browser.run("document.activeElement.name").asText()).isEqualTo("search");
     browser.open(leader.address() + "/#/agents?attribute=rack%3Dr1&machine=HOST-1");
@@ -159,6 +153,18 @@ class ConsoleTest {
     await().untilAsserted(() -> assertThat(browser.awaitText("Reactivate…")).contains("operator"));
     assertThat(leader.get("/history?agent=agent-7").json().at("/entries/0/principal").asText())
         .isEqualTo("operator");
+  }
+
+  @Test
+  void aLoginKeepsThePageAndItsFilters() {
+    browser.open(leader.address() + "/#/agents?machine=host-1");
+    browser.awaitText("1–9 of 9");
+    String login =
+        browser.run("[...document.links].find(it => it.innerText === 'Log in').href").asText();
+    browser.sendWith(Map.of("Authorization", keys.header("operator").orElseThrow()));
+    browser.open(login);
+    browser.awaitText("logged in as operator");
+    browser.awaitText("1–9 of 9");
   }
 
   private static boolean deactivated() {

@@ -77,17 +77,13 @@ class EmbedderConsoleTest {
       assertThat(browser.awaitText("Nothing is set aside"))
           .containsSubsequence("The application's", "job", "Registrar's own", "audit", "master");
       browser.press("61");
-      browser.awaitText("Showing 50 of 61");
+      browser.awaitText("1–50 of 61");
       browser.press("Next");
-      browser.awaitText("Showing 11 of 61");
-      browser.run(
-          """
-          const search = document.querySelector("[name=search]");
-          search.focus();
-          search.value = "IMG";
-          search.dispatchEvent(new Event("input", {bubbles: true}));
-          """);
-      browser.awaitText("Showing 1 of 61");
+      browser.awaitText("51–61 of 61");
+      browser.press("Previous");
+      browser.awaitText("1–50 of 61");
+      browser.type("search", "IMG");
+      browser.awaitText("1–1 of 1");
       browser.press(MARKUP);
       browser.awaitText("{\n  \"name\": \"" + MARKUP + "\",\n  \"size\": 9223372036854775807\n}");
       Operation<String> change =
@@ -99,13 +95,24 @@ class EmbedderConsoleTest {
       browser.awaitText("\"size\": 7\n");
 
       Map.of(
-              "records/raw/b", "not JSON, shown as hex.\n\n62 00 ff",
-              "records/raw/t", "not JSON, shown as text.\n\ntext <b>",
-              "records/raw/h", "Cut after 65,536 bytes",
-              "records/raw/x", "There is no such record",
-              "records/secret/key", "The value is hidden",
-              "members", "has no member list",
-              "history", "job added")
+              "records/raw/b",
+              "not JSON, shown as hex.\n\n62 00 ff",
+              "records/raw/t",
+              "not JSON, shown as text.\n\ntext <b>",
+              "records/raw/h",
+              "Cut after 65,536 bytes",
+              "records/raw/x",
+              "There is no such record",
+              "records/secret/key",
+              "The value is hidden",
+              "members",
+              "has no member list",
+              "records/secret?page=last",
+              "1–1 of 1",
+              "history?kind=secret",
+              "(hidden)",
+              "history",
+              "job added")
           .forEach(
               (page, text) -> {
                 browser.open(console + page);
@@ -135,6 +142,7 @@ class EmbedderConsoleTest {
       edit.put(JOB, new Job(MARKUP, Long.MAX_VALUE));
       edit.audit("job added", JOB, MARKUP, "");
       edit.put(SECRET, new Job("key", 1));
+      edit.audit("secret added", SECRET, "key", "its size is 1");
       edit.put(RAW, "b\0\u00ff");
       edit.put(RAW, "text <b>");
       edit.put(RAW, "h".repeat(100_000));

@@ -1,15 +1,17 @@
 /** Actions that run as the logged-in user, after a confirmation. */
 import {element} from "./element.js";
-import {confirmDialog} from "./dialog.js";
+import {patch} from "./patch.js";
+import {confirmDialog, InputError} from "./dialog.js";
 import {change, RequestError} from "./http.js";
 import {sentence} from "./format.js";
-import {leaderLink} from "./header.js";
+import {leaderLink, loginLink} from "./header.js";
 
 /**
  * Action buttons, or the reason why there are none.
  *
  * @param actions each {name, dialog, request, success}: the button's label, the confirmation, the request
- *     ([method, path, body], built from the dialog's values), and the success message
+ *     ([method, path, body], built from the dialog's values), and the success message, or a function from the response to
+ *     [message, tone]. With isCurrent, nothing is sent unless that finds the subject as the dialog has described it.
  */
 export function actionBar(master, actions, refresh) {
   if (actions.length === 0) return null;
@@ -32,28 +34,52 @@ function disabledReason(master) {
       : element("span", null, "Make changes on the leader: ", leaderLink(master));
   }
   if (master.mayChange) return null;
-  return master.caller === undefined ? element("span", null, element("a", {href: "login"}, "Log in"), " to make changes.")
+  return master.caller === undefined ? element("span", null, loginLink(), " to make changes.")
     : `Changes require the operator role; ${master.caller.name} has the role '${master.caller.role}'.`;
 }
 
-async function perform(action, refresh) {
-  const values = await confirmDialog(action.dialog);
-  if (values === undefined) return;
-  showResult("…");
-  try {
-    const response = await change(...action.request(values));
-    showResult(typeof action.success === "function" ? action.success(response) : action.success);
-  } catch (error) {
-    if (!(error instanceof RequestError)) throw error;
-    showResult(error.status === 0 ? `${sentence(error.message)} The outcome is unknown; check before retrying.` : `Failed: ${error.message}.`, "bad");
+function perform(action, refresh) {
+  confirmDialog(action.dialog, async values => {
+    showResult("");
+    try {
+      showResult(...await send(action, values));
+    } catch (error) {
+      if (error instanceof InputError && !document.querySelector("dialog[open]")) showResult(error.message, "bad"); // closed by Esc
+      throw error;
+    } finally {
+      refresh().then(keepFocus);
+    }
+  });
+}
+
+/** Gives the result's [message, tone]. */
+async function send(action, values) {
+  const request = action.request(values);
+  if (await action.isCurrent?.().catch(refused) === false) {
+    throw new InputError("This has changed since the dialog was opened, so nothing was done. Cancel, and look again.");
   }
-  await refresh();
-  if (document.activeElement === document.body) document.getElementById("main").focus({preventScroll: true}); // its button has gone
+  let response;
+  try {
+    response = await change(...request);
+  } catch (error) {
+    if (!error.isOutcomeUnknown) refused(error);
+    return [`${sentence(error.message)} The outcome is unknown; check before retrying.`, "bad"];
+  }
+  return typeof action.success === "function" ? action.success(response) : [action.success];
+}
+
+function refused(error) {
+  throw error instanceof RequestError ? new InputError(`Nothing was changed: ${error.message}.`) : error;
+}
+
+/** The button that had it may have gone. */
+function keepFocus() {
+  if (document.activeElement === document.body) document.getElementById("main").focus({preventScroll: true});
 }
 
 /** Shows an action's result until the next result or navigation. */
 export function showResult(text, tone) {
   const result = document.getElementById("result");
-  result.textContent = text;
+  patch(result, text || []);
   result.className = tone ?? "";
 }

@@ -1,3 +1,5 @@
+import {harmless} from "./text.js";
+
 /**
  * Creates elements. Other children become text, so record content is never parsed as markup.
  * Attributes that are functions are listeners, such as onclick; those that are false, null or
@@ -24,7 +26,8 @@ function populate(node, attributes, children) {
   return node;
 }
 
-/** Flattens nested children, dropping null, undefined and false. */
+/** Flattens nested children, dropping null, undefined and false. All text on a page passes here. */
 export function flatten(children) {
-  return [children].flat(Infinity).filter(child => child !== null && child !== undefined && child !== false);
+  return [children].flat(Infinity).filter(child => child !== null && child !== undefined && child !== false)
+    .map(child => typeof child === "string" ? harmless(child) : child);
 }

@@ -1,5 +1,6 @@
 /** Forms whose values are kept in the URL, so that results can be shared. */
 import {element} from "./element.js";
+import {inputValue, TIME_INPUT, ZONE} from "./time.js";
 
 const DEBOUNCE_MILLIS = 250;
 let timer;
@@ -17,6 +18,10 @@ export function filterForm(address, ...fields) {
   }, fields);
 }
 
+export function timeField(name, label, iso) {
+  return field(`${label} (${ZONE})`, element("input", {name, ...TIME_INPUT, value: inputValue(iso)}));
+}
+
 export function field(label, input) {
   return element("label", null, element("span", null, label), input);
 }
@@ -26,5 +31,10 @@ export function searchField(name, label, hint, value) {
 }
 
 function values(form) {
-  return Object.fromEntries([...form.elements].map(input => [input.name, input.value.trim()]));
+  return Object.fromEntries([...form.elements].map(input => [input.name, valueOf(input)]));
+}
+
+/** A time goes into the URL with its offset, so that it means the same in every zone. */
+function valueOf(input) {
+  return input.type === "datetime-local" && input.value !== "" ? new Date(input.value).toISOString() : input.value.trim();
 }

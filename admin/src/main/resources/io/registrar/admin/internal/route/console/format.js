@@ -35,16 +35,6 @@ export function elapsed(seconds) {
   return seconds < 2 * DAY ? `${number(seconds / HOUR)} h` : `${number(seconds / DAY)} days`;
 }
 
-/** Formats a timestamp in UTC. */
-export function time(iso) {
-  return iso.replace("T", " ").replace(/(\.\d+)?Z$/, " UTC");
-}
-
-export function ago(iso) {
-  const seconds = (Date.now() - Date.parse(iso)) / 1000;
-  return seconds < 0 ? `in ${elapsed(-seconds)}` : `${elapsed(seconds)} ago`;
-}
-
 /** A duration such as PT1H30M, as the master writes it. */
 export function duration(iso) {
   const parts = /^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?)?$/.exec(iso);

@@ -2,6 +2,7 @@
 import {element} from "./element.js";
 import {patch} from "./patch.js";
 import {elapsed, number, sentence} from "./format.js";
+import {ZONE} from "./time.js";
 import {currentRoute, link, linkOn} from "./router.js";
 
 const byId = id => document.getElementById(id);
@@ -21,6 +22,7 @@ export function showMaster(master) {
     element("span", {class: `state ${tone}`}, master.leads ? "leader" : "standby"),
     element("span", null, host),
     element("span", {class: "soft"}, `${location.host}, ${master.storage}${master.registry === "registry" ? "" : ` (${master.registry})`}`),
+    element("span", {class: "soft"}, `times in ${ZONE}`),
     user(master),
   ]);
   document.title = `${master.leads ? "leader" : "standby"} · ${host} · Registrar`;
@@ -65,5 +67,10 @@ function user(master) {
   if (master.caller !== undefined) {
     return element("span", {class: "soft"}, `logged in as ${master.caller.name} (${master.caller.role})`);
   }
-  return master.canLogIn && element("a", {href: "login"}, "Log in");
+  return master.canLogIn && loginLink();
+}
+
+/** A browser keeps the fragment through the redirect, and with it the page and its filters. */
+export function loginLink() {
+  return element("a", {href: "login" + location.hash}, "Log in");
 }

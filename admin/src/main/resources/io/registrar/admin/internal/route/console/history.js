@@ -2,37 +2,49 @@
 import {element} from "./element.js";
 import {get, path} from "./http.js";
 import {link} from "./router.js";
-import {table, timestamp} from "./components.js";
+import {named, pager, table, timestamp} from "./components.js";
+import {filterForm, searchField, timeField} from "./filters.js";
 import {number} from "./format.js";
-import {ownLink} from "./pages.js";
+import {ownEntry, ownLink} from "./pages.js";
 import {recordLink} from "./records.js";
 
-const DEFAULT_LIMIT = 100;
+const PAGE_SIZE = 100;
 const MAX_SUBJECTS = 3;
+const FILTERS = ["kind", "id", "caller", "since", "until"];
 
-export async function history({parameters}, {summary}) {
-  const latest = Math.max(1, Number.parseInt(parameters.latest ?? DEFAULT_LIMIT, 10) || DEFAULT_LIMIT);
-  const response = await get(path("history", {latest}));
+export async function history({parameters}) {
+  const filters = Object.fromEntries(FILTERS.map(name => [name, parameters[name] ?? ""]));
+  const {before, after} = parameters;
+  const response = await get(path("history", {...filters, before, after, latest: PAGE_SIZE}));
+  const {entries: shown, matching, position} = response;
+  const pages = [{}, {after: shown.at(-1)?.sequence}, {before: shown[0]?.sequence}, {after: 0}];
   return {
     title: "History",
     content: [
-      entries(response, summary),
-      response.entries.length === latest && element("p", null,
-        element("a", {href: link("history", undefined, {latest: latest * 5})}, `Show the latest ${number(latest * 5)}`)),
+      filterForm(wanted => link("history", undefined, wanted),
+        searchField("kind", "Kind", "exact kind", filters.kind),
+        searchField("id", "ID", "exact ID", filters.id),
+        searchField("caller", "User", "exact name", filters.caller),
+        timeField("since", "From", filters.since),
+        timeField("until", "Before", filters.until)),
+      pager("history", {matching, position: matching - position - shown.length}, shown.length,
+        pages.map(page => link("history", undefined, {...filters, ...page}))),
+      entries(response),
     ],
   };
 }
 
 /** Renders the entries of a response, which lists the oldest first. */
-export function entries({entries}, {kinds = {}} = {}) {
-  return table("entries", ["Time", "User", "Action", "Target", "Details"], [...entries].reverse().map(entry =>
-    [String(entry.sequence), timestamp(entry.at), entry.principal, entry.action, subjects(entry, kinds), entry.detail]));
+export function entries({entries, existing}) {
+  const records = new Set(existing);
+  return table("entries", ["Time", "User", "Action", "Target", "Details"], entries.map(ownEntry).reverse().map(entry =>
+    [String(entry.sequence), timestamp(entry.at), named(entry.principal), entry.action, subjects(entry, records), entry.detail]));
 }
 
-function subjects({subjectKind, subjects}, kinds) {
-  const named = subjects.slice(0, MAX_SUBJECTS).map(id => {
-    const href = ownLink(subjectKind, id) ?? (Object.hasOwn(kinds, subjectKind) && recordLink(subjectKind, id));
-    return [href ? element("a", {href}, id) : id, " "];
-  });
-  return [named, subjects.length > MAX_SUBJECTS && `and ${number(subjects.length - MAX_SUBJECTS)} more`];
+/** Only a subject that is a record now has a page to link to. */
+function subjects({subjectKind, subjects}, records) {
+  const all = subjects.map(id =>
+    [named(id, records.has(`${subjectKind}/${id}`) && (ownLink(subjectKind, id) ?? recordLink(subjectKind, id))), " "]);
+  return [all.slice(0, MAX_SUBJECTS), all.length > MAX_SUBJECTS
+    && element("details", null, element("summary", null, `and ${number(all.length - MAX_SUBJECTS)} more`), all.slice(MAX_SUBJECTS))];
 }

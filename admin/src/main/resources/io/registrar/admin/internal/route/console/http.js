@@ -18,6 +18,11 @@ export class RequestError extends Error {
   get isLeaderOnly() {
     return this.status === 307;
   }
+
+  /** Whether a change may have been made all the same. With 503, a master says that it has made none. */
+  get isOutcomeUnknown() {
+    return this.status === 0 || this.status >= 500 && this.status !== 503;
+  }
 }
 
 /** A path with parameters; those that are empty are left out. */
@@ -66,7 +71,9 @@ async function send(method, resource, body) {
   if (response.type === "opaqueredirect") {
     throw new RequestError("this master is not the leader", 307);
   }
-  const json = await response.json().catch(() => ({error: `the response (HTTP ${response.status}) is not JSON`}));
+  const json = await response.json().catch(() => {
+    throw new RequestError(`the response (HTTP ${response.status}) is not JSON`, response.ok ? 0 : response.status);
+  });
   if (!response.ok) throw new RequestError(json.error ?? `HTTP ${response.status}`, response.status);
   return json;
 }

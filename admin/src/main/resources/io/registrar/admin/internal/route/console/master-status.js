@@ -1,7 +1,7 @@
 /** The local status of this master, as opposed to the shared records. */
 import {element} from "./element.js";
 import {properties, timestamp} from "./components.js";
-import {bytes, elapsed} from "./format.js";
+import {bytes} from "./format.js";
 
 const EXPIRY_WARNING_SECONDS = 14 * 86_400;
 const MIN_FREE_FRACTION = 0.1;
@@ -25,5 +25,5 @@ function free({freeBytes, totalBytes}) {
 
 function validUntil(until) {
   const left = (Date.parse(until) - Date.now()) / 1000;
-  return element("span", {class: left < EXPIRY_WARNING_SECONDS && "bad"}, left < 0 ? "expired" : `expires in ${elapsed(left)}`);
+  return element("span", {class: left < EXPIRY_WARNING_SECONDS && "bad"}, left < 0 ? "expired " : "expires ", timestamp(until));
 }

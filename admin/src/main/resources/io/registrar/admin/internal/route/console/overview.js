@@ -24,7 +24,7 @@ export async function overview(route, {master, summary, status}) {
       section("Cluster members", membership(master, status)),
       status instanceof Error ? null : section("This master", masterStatus(status)),
       section("Registry", orError(summary, summary => totals(summary, own, metrics))),
-      section("Recent changes", orError(history, history => entries(history, summary)),
+      section("Recent changes", orError(history, entries),
         element("p", null, element("a", {href: link("history")}, "Full history"))),
     ],
   };

@@ -12,3 +12,8 @@ export async function ownOverview() {
 export function ownLink(kind, id) {
   return undefined;
 }
+
+/** An entry of the history, as it is shown. */
+export function ownEntry(entry) {
+  return entry;
+}

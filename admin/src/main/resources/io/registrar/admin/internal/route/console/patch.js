@@ -1,7 +1,7 @@
 /**
  * Patches the DOM only where it differs from the new content, so that focus, selection,
  * scrolling and a half-typed word survive while the page is kept up to date, and a screen reader
- * announces only changes. Elements with different keys (data-key) are never reused for each other.
+ * announces only changes. Elements are matched by their keys (data-key), or else by position.
  */
 import {flatten} from "./element.js";
 
@@ -19,23 +19,39 @@ export function patch(parent, children) {
 
 function patchChildren(shown, wanted) {
   const next = [...wanted.childNodes];
-  next.forEach((child, index) => {
-    const current = shown.childNodes[index];
-    if (current === undefined) {
-      shown.append(child);
-    } else if (isSame(current, child)) {
-      patchNode(current, child);
-    } else {
-      current.replaceWith(child);
-    }
-  });
-  while (shown.childNodes.length > next.length) {
-    shown.lastChild.remove();
+  const keys = new Set(next.map(keyOf));
+  const keyed = new Map();
+  for (const child of [...shown.children].filter(child => keyOf(child) !== undefined)) {
+    if (keys.has(keyOf(child))) keyed.set(keyOf(child), child); else child.remove();
   }
+  let current = shown.firstChild;
+  const dropCurrent = () => {
+    const following = current.nextSibling;
+    current.remove();
+    current = following;
+  };
+  for (const child of next) {
+    const key = keyOf(child);
+    const known = key === undefined ? current : keyed.get(key);
+    keyed.delete(key);
+    if (!known || !isSame(known, child)) {
+      if (key === undefined && current && keyOf(current) === undefined) dropCurrent();
+      shown.insertBefore(child, current);
+      continue;
+    }
+    while (current !== known && keyOf(current) === undefined) dropCurrent();
+    if (current === known) current = current.nextSibling; else shown.insertBefore(known, current); // only a new order moves one
+    patchNode(known, child);
+  }
+  while (current) dropCurrent();
+}
+
+function keyOf(node) {
+  return node.dataset?.key;
 }
 
 function isSame(current, wanted) {
-  return current.nodeName === wanted.nodeName && current.dataset?.key === wanted.dataset?.key;
+  return current.nodeName === wanted.nodeName && keyOf(current) === keyOf(wanted);
 }
 
 function patchNode(current, wanted) {

@@ -2,9 +2,10 @@
 import {element} from "./element.js";
 import {get, path, tryGet} from "./http.js";
 import {link} from "./router.js";
-import {orError, section, step, table, tiles} from "./components.js";
+import {idPage, idPager, named, orError, section, table, tiles} from "./components.js";
 import {filterForm, searchField} from "./filters.js";
-import {count, number} from "./format.js";
+import {number} from "./format.js";
+import {exact} from "./text.js";
 import {preview, value} from "./value.js";
 
 const SET_ASIDE = "registrar-set-aside";
@@ -48,24 +49,21 @@ async function allKinds({kinds}) {
 function setAside({records, more}) {
   return [
     records.length === 0 ? element("p", {class: "soft"}, "Nothing is set aside.") : table("records set aside", ["Record", "Value"], records.map(record =>
-      [record.id, element("a", {class: "id", href: recordLink(SET_ASIDE, record.id)}, record.id.replace(/#[^#~]*$|(~)[^#~]*$/, (all, copy) => copy ? " (copy)" : "")), preview(record)])),
+      [record.id, named(record.id.replace(/#[^#~]*$|(~)[^#~]*$/, (all, copy) => copy ? " (copy)" : ""), recordLink(SET_ASIDE, record.id)), preview(record)])),
     more && element("p", null, element("a", {href: link("records", SET_ASIDE)}, "All that are set aside")),
   ];
 }
 
-async function list(kind, {search = "", after}) {
-  const {kinds, records, more} = await get(path("records", {kind, search, after}));
-  const size = Object.hasOwn(kinds, kind) ? kinds[kind] : 0;
+async function list(kind, {search = "", ...place}) {
+  const response = await get(path("records", {kind, search}) + idPage(place));
+  const {records} = response;
   return {
     title: `Records of kind ${kind}`,
     content: [
       filterForm(wanted => link("records", kind, wanted), searchField("search", "Search", "part of an ID", search)),
-      element("nav", {class: "pager", "aria-label": "Pages of records"},
-        element("span", {role: "status"}, `Showing ${number(records.length)} of ${count(size, "record")}`),
-        step("First", after && link("records", kind, {search})),
-        step("Next", more && link("records", kind, {search, after: records.at(-1).id}))),
+      idPager("records", response, records.map(record => record.id), page => link("records", kind, {search, ...page})),
       table("records", ["ID", "Value"], records.map(record =>
-        [record.id, element("a", {class: "id", href: recordLink(kind, record.id)}, record.id), preview(record)])),
+        [record.id, named(record.id, recordLink(kind, record.id)), preview(record)])),
     ],
   };
 }
@@ -73,7 +71,7 @@ async function list(kind, {search = "", after}) {
 async function one(kind, id) {
   const {records: [record]} = await get(path("records", {kind, id}));
   return {
-    title: `Record ${id}`,
+    title: `Record ${exact(id)}`,
     content: [
       element("p", null, element("a", {href: link("records", kind)}, `All records of kind ${kind}`)),
       record === undefined ? element("p", null, "There is no such record.") : value(record),

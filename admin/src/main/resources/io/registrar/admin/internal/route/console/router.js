@@ -1,4 +1,4 @@
-/** The location within the console, taken from the URL fragment, such as #/history?latest=500. */
+/** The location within the console, taken from the URL fragment, such as #/history?kind=agent. */
 export function currentRoute() {
   const [path, query] = location.hash.replace(/^#\/?/, "").split(/\?(.*)/s);
   const [page, ...rest] = path.split("/");

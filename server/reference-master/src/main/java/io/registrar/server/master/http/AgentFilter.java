@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param state the agent's status
  * @param search a substring of the id or host name, ignoring case
  * @param attribute {@code NAME=VALUE}, or just {@code NAME} for any value
- * @param machine the host name, ignoring case and white space around it
+ * @param machine the host, as maintenance compares it
  */
 record AgentFilter(
     Optional<Status> state,
@@ -40,7 +40,8 @@ record AgentFilter(
     GONE(agent -> agent.state() == AgentState.GONE),
     DEACTIVATED(Agent::deactivated),
     DRAINING(agent -> hasDrainState(agent, Drain.State.DRAINING)),
-    DRAINED(agent -> hasDrainState(agent, Drain.State.DRAINED));
+    DRAINED(agent -> hasDrainState(agent, Drain.State.DRAINED)),
+    DRAINING_OR_DRAINED(agent -> agent.drain().isPresent());
 
     private final Predicate<Agent> predicate;
 
@@ -94,7 +95,7 @@ record AgentFilter(
         query.find("state").map(Status::read),
         query.find("search").map(text -> text.toLowerCase(Locale.ROOT)),
         query.find("attribute"),
-        query.find("machine").map(MachineNames::strip));
+        query.find("machine").map(MachineNames::of));
   }
 
   /** Whether no condition is set. */
@@ -106,9 +107,7 @@ record AgentFilter(
   public boolean test(Agent agent) {
     return state.filter(status -> !status.predicate.test(agent)).isEmpty()
         && search.filter(part -> !contains(agent, part)).isEmpty()
-        && machine
-            .filter(name -> !MachineNames.strip(agent.hostname()).equalsIgnoreCase(name))
-            .isEmpty()
+        && machine.filter(name -> !MachineNames.of(agent.hostname()).equals(name)).isEmpty()
         && attribute.filter(wanted -> !has(agent.attributes(), wanted)).isEmpty();
   }
 

@@ -4,13 +4,16 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.Page;
 import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.RecordId;
+import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.record.Agent;
 import io.registrar.record.Registry;
+import io.registrar.spi.RecordKey;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.Iterator;
@@ -22,13 +25,16 @@ import java.util.stream.Stream;
 /**
  * Lists agents by id, one page at a time, filtered by an {@link AgentFilter}: {@code
  * /agents?state=&after=&limit=}. With {@code skip=N} the first N are omitted, and {@code matching}
- * gives the total.
+ * gives the total. With {@code counted} or {@code before}, the answer is a {@link Page}.
  */
 record AgentListResource(ReadSource readSource) implements Resource {
   private static final int DEFAULT_LIMIT = 1_000;
   private static final int MAX_LIMIT = 10_000;
   private static final List<String> PARAMETERS =
-      Stream.concat(AgentFilter.PARAMETERS.stream(), Stream.of("after", "limit", "skip")).toList();
+      Stream.concat(
+              AgentFilter.PARAMETERS.stream(),
+              Stream.of("after", "before", "counted", "limit", "skip"))
+          .toList();
 
   @Inject
   AgentListResource {}
@@ -45,7 +51,18 @@ record AgentListResource(ReadSource readSource) implements Resource {
     int limit = query.count("limit", MAX_LIMIT, DEFAULT_LIMIT);
     OptionalInt skip = query.findNonNegative("skip");
     Registry registry = readSource.registry(ctx);
-    Iterator<Agent> matching = filter.select(registry, after.orElse("")).iterator();
+    if (Page.isAskedFor(query)) {
+      if (skip.isPresent()) {
+        throw RequestException.malformed("'skip' does not go with 'counted' or 'before'");
+      }
+      Stream<String> ids =
+          filter.matchesAll()
+              ? registry.records().keysAfter(Agent.TYPE.kind(), "").map(RecordKey::id)
+              : filter.select(registry, "").map(Agent::id);
+      send(ctx, registry, Page.of(ids, id -> id, after, query.find("before"), limit));
+      return;
+    }
+    Iterator<String> matching = filter.select(registry, after.orElse("")).map(Agent::id).iterator();
     JsonResponses.stream(
         ctx,
         json -> {
@@ -62,14 +79,27 @@ record AgentListResource(ReadSource readSource) implements Resource {
         });
   }
 
+  private static void send(Context ctx, Registry registry, Page<String> page) throws IOException {
+    JsonResponses.stream(
+        ctx,
+        json -> {
+          writePage(json, registry, page.items().iterator(), page.items().size());
+          page.writePlace(json);
+          if (page.hasMore() && !page.items().isEmpty()) {
+            json.writeStringField("next", page.items().get(page.items().size() - 1));
+          }
+        });
+  }
+
   private static int writePage(
-      JsonGenerator json, Registry registry, Iterator<Agent> agents, int limit) throws IOException {
+      JsonGenerator json, Registry registry, Iterator<String> agents, int limit)
+      throws IOException {
     json.writeNumberField("version", registry.version());
     json.writeArrayFieldStart("agents");
     String last = "";
     int shown = 0;
     for (; shown < limit && agents.hasNext(); shown++) {
-      last = agents.next().id();
+      last = agents.next();
       JsonResponses.writeRaw(json, registry.records().bytes(Agent.TYPE.key(last)).orElseThrow());
     }
     json.writeEndArray();
@@ -79,7 +109,7 @@ record AgentListResource(ReadSource readSource) implements Resource {
     return shown;
   }
 
-  private static int count(Iterator<Agent> rest) {
+  private static int count(Iterator<String> rest) {
     int count = 0;
     for (; rest.hasNext(); count++) {
       rest.next();

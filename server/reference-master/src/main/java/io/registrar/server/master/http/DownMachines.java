@@ -53,6 +53,14 @@ final class DownMachines {
     };
   }
 
+  /** How many agents {@link #takeDown} would remove. */
+  static long registeredOn(Registry now, MachineId machine) {
+    return MachineNames.strip(machine).names().stream()
+        .flatMap(name -> now.lookUp(ALL, name).stream())
+        .filter(agent -> agent.state() == AgentState.REGISTERED)
+        .count();
+  }
+
   private static List<Agent> leftOn(RegistryEdit edit, List<Machine> machines) {
     Set<String> names =
         machines.stream()

@@ -13,6 +13,7 @@ import io.registrar.admin.internal.http.RequestBody;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
+import io.registrar.operation.CancelMaintenance;
 import io.registrar.operation.StartMaintenance;
 import io.registrar.operation.StopMaintenance;
 import io.registrar.record.Agent;
@@ -31,7 +32,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Routes to show the maintenance status of machines, take them down and bring them up. */
+/** Routes to show the maintenance status of machines, take them down, bring them up, or cancel. */
 record MachineResource(
     Changes changes, ReadSource readSource, AgentReregistration agentReregistration)
     implements Resource {
@@ -45,19 +46,35 @@ record MachineResource(
     routes.get("/maintenance/status", Permission.READ, this::status);
     routes.post("/machine/down", Permission.CHANGE, this::down);
     routes.post("/machine/up", Permission.CHANGE, this::up);
+    routes.post("/machine/cancel", Permission.CHANGE, this::cancel);
   }
 
   private void status(Context ctx) throws IOException {
-    Query.of(ctx, List.of());
+    Query query = Query.of(ctx, List.of("machine", "agents"));
+    Optional<String> host = query.find("machine").map(MachineNames::of);
+    boolean countsAgents = query.isTrue("agents");
     Registry registry = readSource.registry(ctx);
+    List<Machine> all =
+        registry
+            .all(Machine.TYPE)
+            .filter(one -> host.map(MachineNames.strip(one.id()).names()::contains).orElse(true))
+            .toList();
     JsonResponses.stream(
         ctx,
         json -> {
           json.writeNumberField("version", registry.version());
           for (Machine.Mode mode : Machine.Mode.values()) {
             String field = mode == Machine.Mode.DOWN ? "down" : "draining";
-            Stream<Machine> machines = registry.all(Machine.TYPE).filter(one -> one.mode() == mode);
+            Stream<Machine> machines = all.stream().filter(one -> one.mode() == mode);
             JsonResponses.writeAll(json, field, Machine.TYPE.codec(), machines);
+          }
+          if (countsAgents) {
+            json.writeObjectFieldStart("agents");
+            for (Machine machine : all) {
+              json.writeNumberField(
+                  machine.id().text(), DownMachines.registeredOn(registry, machine.id()));
+            }
+            json.writeEndObject();
           }
         });
   }
@@ -79,6 +96,11 @@ record MachineResource(
   private void up(Context ctx) {
     changes.perform(
         ctx, new StopMaintenance(read(ctx)), machines -> answer(machines, Optional.empty()));
+  }
+
+  private void cancel(Context ctx) {
+    changes.perform(
+        ctx, new CancelMaintenance(read(ctx)), machines -> answer(machines, Optional.empty()));
   }
 
   private static ChangeResponse answer(

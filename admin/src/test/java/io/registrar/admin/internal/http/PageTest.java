@@ -1,0 +1,33 @@
+package io.registrar.admin.internal.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PageTest {
+  private static final List<String> ALL = List.of("b", "d", "f", "h", "j");
+
+  @Test
+  void everyPageIsThePartOfTheListThatItsPlaceNames() {
+    for (int limit = 1; limit <= 6; limit++) {
+      for (char letter = 'a'; letter <= 'k'; letter++) {
+        String id = String.valueOf(letter);
+        int through = (int) ALL.stream().filter(it -> it.compareTo(id) <= 0).count();
+        int below = (int) ALL.stream().filter(it -> it.compareTo(id) < 0).count();
+        assertThat(Page.of(ALL.stream(), it -> it, Optional.of(id), Optional.empty(), limit))
+            .isEqualTo(part(through, through + limit));
+        assertThat(Page.of(ALL.stream(), it -> it, Optional.empty(), Optional.of(id), limit))
+            .isEqualTo(part(below - limit, below));
+      }
+      assertThat(Page.of(ALL.stream(), it -> it, Optional.empty(), Optional.of(""), limit))
+          .isEqualTo(part(ALL.size() - limit, ALL.size()));
+    }
+  }
+
+  private static Page<String> part(int from, int to) {
+    int first = Math.max(0, from);
+    return new Page<>(ALL.subList(first, Math.min(ALL.size(), to)), first, ALL.size());
+  }
+}
