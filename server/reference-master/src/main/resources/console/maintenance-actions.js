@@ -6,7 +6,7 @@ import {exact} from "./text.js";
 import {entered, enteredDuration, inputValue, time, TIME_INPUT, ZONE} from "./time.js";
 
 const HOUR_MILLIS = 3_600_000;
-const CHECK_THE_NAME = "No agent is registered on it; check its name.";
+const CHECK_THE_NAME = "It has no agent; check its name.";
 
 /** Creates a separate schedule, so that no other is changed. */
 export function scheduleMaintenance(defaults) {
@@ -29,7 +29,7 @@ export function scheduleMaintenance(defaults) {
     success: async ({schedule: {windows: [{machines: [id], unavailability}]}}) => {
       const done = `${machine(id)} is scheduled for maintenance from ${time(unavailability.start)}.`;
       const {agents} = await tryGet(path("maintenance/status", {machine: id.hostname, agents: true}));
-      return agents?.[keyOf(id)] === 0 ? [`${done} ${CHECK_THE_NAME}`, "warn"] : [done];
+      return agents?.[keyOf(id)]?.all === 0 ? [`${done} ${CHECK_THE_NAME}`, "warn"] : [done];
     },
   };
 }
@@ -41,7 +41,7 @@ function unavailability(start, hours) {
   return {start, duration: enteredDuration(hours, 3600)};
 }
 
-/** @param agents how many are registered on it */
+/** @param agents how many it has: {all, registered} */
 export function takeDown(shown, agents) {
   const {id} = shown;
   return {
@@ -50,14 +50,14 @@ export function takeDown(shown, agents) {
       title: `Take ${machine(id)} down?`,
       paragraphs: [
         "Its agents are removed, and none can register on it until it is brought up.",
-        agents === 0 ? CHECK_THE_NAME : `It has ${count(agents, "registered agent")} now.`,
+        agents.all === 0 ? CHECK_THE_NAME : `It has ${count(agents.registered, "registered agent")} now.`,
       ],
       confirmLabel: "Take machine down",
       tone: "bad",
     },
-    isCurrent: () => isCurrent(shown),
+    isCurrent: () => isCurrent(shown, agents.registered),
     request: () => ["POST", "machine/down", {machines: [id]}],
-    success: ({removedAgents}) => removedAgents.length === 0 ? [`${machine(id)} is down, but had no agent; check its name.`, "warn"]
+    success: ({removedAgents}) => removedAgents.length + agents.all === 0 ? [`${machine(id)} is down, but had no agent; check its name.`, "warn"]
       : [`${machine(id)} is down; agents removed: ${removedAgents.length}.`],
   };
 }
@@ -88,11 +88,11 @@ export function cancelMaintenance(shown) {
   };
 }
 
-/** Whether the machine still has this mode and this time. */
-async function isCurrent(shown) {
+/** Whether the machine still has this mode and this time, and no more registered agents. */
+async function isCurrent(shown, registered = Infinity) {
   const facts = ({id, mode, unavailability}) => JSON.stringify([id, mode, unavailability]);
-  const {draining, down} = await get(path("maintenance/status", {machine: shown.id.hostname ?? shown.id.ip}));
-  return [...draining, ...down].some(now => facts(now) === facts(shown));
+  const {draining, down, agents} = await get(path("maintenance/status", {machine: shown.id.hostname ?? shown.id.ip, agents: true}));
+  return [...draining, ...down].some(now => facts(now) === facts(shown)) && agents[keyOf(shown.id)].registered <= registered;
 }
 
 /** The ID of a machine's record. */

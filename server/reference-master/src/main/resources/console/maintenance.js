@@ -3,12 +3,15 @@ import {element} from "./element.js";
 import {get} from "./http.js";
 import {link} from "./router.js";
 import {named, section, table, timestamp} from "./components.js";
+import {filterForm, searchField} from "./filters.js";
 import {duration, number} from "./format.js";
 import {time} from "./time.js";
 import {actionBar, buttons} from "./actions.js";
 import {bringUp, cancelMaintenance, keyOf, scheduleMaintenance, takeDown} from "./maintenance-actions.js";
 
-export async function maintenance(route, {master, refresh}) {
+const MAX_ROWS = 200;
+
+export async function maintenance({parameters: {search = ""}}, {master, refresh}) {
   const {draining, down, agents} = await get("maintenance/status?agents=true");
   const cells = ({id, unavailability, schedule}) => [
     keyOf(id),
@@ -17,17 +20,23 @@ export async function maintenance(route, {master, refresh}) {
     unavailability.duration ? duration(unavailability.duration) : "indefinite",
     named(schedule),
   ];
-  const columns = ["Machine", "Window begins", "Duration", "Schedule"];
+  const list = (all, more, moreCells) => {
+    const found = all.filter(one => keyOf(one.id).includes(search.toLowerCase()));
+    return [
+      found.length > MAX_ROWS && element("p", {class: "soft"}, `These are the first ${MAX_ROWS} of ${number(found.length)}. Search for the others.`),
+      table("machines", ["Machine", "Window begins", "Duration", "Schedule", ...more], found.slice(0, MAX_ROWS).map(one => [...cells(one), ...moreCells(one)])),
+    ];
+  };
   return {
     title: "Maintenance",
     content: [
       actionBar(master, [scheduleMaintenance({})], refresh),
-      section("Scheduled", table("machines", [...columns, "Agents", "Actions"], draining.map(one => {
-        const count = agents[keyOf(one.id)];
-        return [...cells(one), count > 0 ? number(count) : element("span", {class: "warn"}, "none"),
-          buttons(master, [takeDown(one, count), cancelMaintenance(one)], refresh)];
-      }))),
-      section("Down", table("machines", [...columns, "Actions"], down.map(one => [...cells(one), buttons(master, [bringUp(one)], refresh)]))),
+      filterForm(wanted => link("maintenance", undefined, wanted), searchField("search", "Search", "host name or address", search)),
+      section("Scheduled", list(draining, ["Agents", "Actions"], one => {
+        const own = agents[keyOf(one.id)];
+        return [own.all > 0 ? number(own.all) : element("span", {class: "warn"}, "none"), buttons(master, [takeDown(one, own), cancelMaintenance(one)], refresh)];
+      })),
+      section("Down", list(down, ["Actions"], one => [buttons(master, [bringUp(one)], refresh)])),
     ],
   };
 }

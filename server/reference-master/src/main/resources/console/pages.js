@@ -26,7 +26,7 @@ export async function ownOverview() {
 }
 
 export function ownLink(kind, id) {
-  return kind === "agent" ? link("agents", id) : kind === "machine" ? link("maintenance") : undefined;
+  return kind === "agent" ? link("agents", id) : kind === "machine" ? link("maintenance", undefined, {search: id}) : undefined;
 }
 
 export function ownEntry(entry) {

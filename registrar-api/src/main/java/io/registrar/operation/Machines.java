@@ -6,7 +6,9 @@ import io.registrar.record.Machine;
 import io.registrar.record.MachineId;
 import io.registrar.record.RecordIndex;
 import io.registrar.record.Unavailability;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,7 @@ final class Machines {
 
   // So that the history adds little to the commit of a schedule for a whole cluster.
   private static final int MOST_NAMED = 500;
-  private static final int MOST_ENTRIES = 10;
+  private static final int MOST_ENTRIES = 50;
 
   private Machines() {}
 
@@ -47,11 +49,17 @@ final class Machines {
       byWindow.forEach((window, ids) -> edit.decisions(action, Machine.TYPE, ids, window));
     } else {
       List<String> named = byWindow.values().stream().flatMap(List::stream).toList();
+      Instant earliest =
+          Collections.min(machines.stream().map(it -> it.unavailability().start()).toList());
       edit.decisions(
           action,
           Machine.TYPE,
           named,
-          machines.size() + " machines, the first " + byWindow.keySet().iterator().next());
+          "from "
+              + earliest
+              + ", which is the earliest window of "
+              + machines.size()
+              + " machines");
     }
   }
 

@@ -77,7 +77,7 @@ class MaintenanceOperationsTest {
     performing.applied(schedule("default", windows));
     assertThat(AuditEntry.history(performing.registry()))
         .hasSizeLessThan(10)
-        .anyMatch(it -> it.detail().startsWith("2000 machines, the first from 1970"));
+        .anyMatch(it -> it.detail().matches("from 1970-01-01T00:00:00Z, .* of 2000 machines"));
   }
 
   @Test

@@ -48,6 +48,13 @@ class ConsoleMaintenanceTest extends ConsoleFixture {
     browser.awaitText("has changed since the dialog was opened");
     assertThat(scheduled("hostname")).containsExactly("r1");
     browser.press("Cancel");
+    browser.awaitText("2138-01-05");
+    browser.press("Take down…");
+    register("new", "r1");
+    browser.press("Take machine down");
+    browser.awaitText("has changed since the dialog was opened");
+    assertThat(scheduled("hostname")).containsExactly("r1");
+    browser.press("Cancel");
 
     register("a1", "h");
     post("/agents/a1/unreachable", "");
@@ -108,7 +115,7 @@ class ConsoleMaintenanceTest extends ConsoleFixture {
     register("a1", "rack-1");
     open("maintenance", "No machines");
     enter("rakc-1", "2137-01-05T09:00", "");
-    browser.awaitText("PST. No agent is registered on it; check its name.");
+    browser.awaitText("PST. It has no agent; check its name.");
     browser.press("Take down…");
     browser.press("Take machine down");
     browser.awaitText("rakc-1 is down, but had no agent");
@@ -123,6 +130,8 @@ class ConsoleMaintenanceTest extends ConsoleFixture {
     assertThat(master.put("/maintenance/schedule", body.formatted(machine, LATER)).status())
         .isEqualTo(200);
     open("agents/a1", "is scheduled for maintenance from 2137-01-05 09:00:00 PST");
+    assertThat(open("maintenance?search=DB8", "Window begins")).doesNotContain("none");
+    open("agents/a1", "Agent history");
     post("/machine/down", "[" + machine + "]");
     assertThat(browser.awaitText("2001:db8:0::1 is down for maintenance.")).doesNotContain("2137");
   }

@@ -43,13 +43,10 @@ function perform(action, refresh) {
     showResult("");
     try {
       showResult(...await send(action, values));
-    } catch (error) {
-      if (error instanceof InputError && !document.querySelector("dialog[open]")) showResult(error.message, "bad"); // closed by Esc
-      throw error;
     } finally {
       refresh().then(keepFocus);
     }
-  });
+  }, refusal => showResult(refusal, "bad"));
 }
 
 /** Gives the result's [message, tone]. */

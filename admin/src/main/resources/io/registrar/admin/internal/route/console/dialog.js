@@ -13,8 +13,9 @@ export class InputError extends Error {}
  * @param fields inputs, each with a label: [name, label, attributes]
  * @param confirmLabel the label of the confirm button
  * @param act takes the field values by name, and throws an InputError to keep the dialog open
+ * @param tellLate takes that error's message if the user has left the dialog with Esc meanwhile
  */
-export function confirmDialog({title, paragraphs, fields = [], confirmLabel, tone}, act) {
+export function confirmDialog({title, paragraphs, fields = [], confirmLabel, tone}, act, tellLate) {
   const inputs = fields.map(([name, label, attributes]) => {
     const input = element("input", {name, id: `field-${name}`, ...attributes});
     return element("p", {class: attributes?.type === "checkbox" ? "check" : "field"}, element("label", {for: `field-${name}`}, label), input);
@@ -32,7 +33,7 @@ export function confirmDialog({title, paragraphs, fields = [], confirmLabel, ton
       dialog.close();
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      patch(problem, error.message);
+      if (dialog.open) patch(problem, error.message); else tellLate(`${title} ${error.message}`);
     } finally {
       confirm.disabled = cancel.disabled = false;
     }

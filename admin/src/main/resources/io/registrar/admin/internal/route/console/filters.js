@@ -36,5 +36,6 @@ function values(form) {
 
 /** A time goes into the URL with its offset, so that it means the same in every zone. */
 function valueOf(input) {
-  return input.type === "datetime-local" && input.value !== "" ? new Date(input.value).toISOString() : input.value.trim();
+  if (input.type === "datetime-local" && input.value !== "") return new Date(input.value).toISOString();
+  return input.name === "id" ? input.value : input.value.trim(); // a blank makes another ID
 }

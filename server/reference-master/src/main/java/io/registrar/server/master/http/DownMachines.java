@@ -53,12 +53,11 @@ final class DownMachines {
     };
   }
 
-  /** How many agents {@link #takeDown} would remove. */
-  static long registeredOn(Registry now, MachineId machine) {
+  /** The agents on a machine, of which {@link #takeDown} would remove the registered ones. */
+  static List<Agent> agentsOn(Registry now, MachineId machine) {
     return MachineNames.strip(machine).names().stream()
         .flatMap(name -> now.lookUp(ALL, name).stream())
-        .filter(agent -> agent.state() == AgentState.REGISTERED)
-        .count();
+        .toList();
   }
 
   private static List<Agent> leftOn(RegistryEdit edit, List<Machine> machines) {

@@ -17,6 +17,7 @@ import io.registrar.operation.CancelMaintenance;
 import io.registrar.operation.StartMaintenance;
 import io.registrar.operation.StopMaintenance;
 import io.registrar.record.Agent;
+import io.registrar.record.AgentState;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.Machine;
 import io.registrar.record.MachineId;
@@ -71,8 +72,13 @@ record MachineResource(
           if (countsAgents) {
             json.writeObjectFieldStart("agents");
             for (Machine machine : all) {
+              List<Agent> agents = DownMachines.agentsOn(registry, machine.id());
+              json.writeObjectFieldStart(machine.id().text());
+              json.writeNumberField("all", agents.size());
               json.writeNumberField(
-                  machine.id().text(), DownMachines.registeredOn(registry, machine.id()));
+                  "registered",
+                  agents.stream().filter(it -> it.state() == AgentState.REGISTERED).count());
+              json.writeEndObject();
             }
             json.writeEndObject();
           }

@@ -26,12 +26,12 @@ import java.util.Map;
  * classes for faster starts. It runs the common verbs against a stand-in for a master, on a free
  * loopback port.
  */
-public final class Training {
+public final class CommandTraining {
   private static final String ANSWER =
       """
       {"state":"LEADING","inOrder":true,"kinds":{"agent":1},"members":[{"id":1}]}""";
 
-  private Training() {}
+  private CommandTraining() {}
 
   /** Ignores its arguments. */
   public static void main(String[] arguments) throws Exception {
