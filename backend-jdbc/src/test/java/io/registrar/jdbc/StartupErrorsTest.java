@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.sql.PostgresServer;
+import io.registrar.spi.Candidate;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.IncompatibleException;
@@ -244,8 +245,16 @@ class StartupErrorsTest {
     String alter = "alter database " + database.name();
     try (Storage storage = database.open()) {
       TestDatabase.lead(storage).commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
+      storage.election().campaign(new Candidate("a", "a"), TestDatabase.TIMEOUT).orElseThrow();
+      outside.sql(alter + " set default_transaction_read_only = on");
+
+      try (Storage standby = database.open()) { // it only polls a lease that another renews
+        assertThatThrownBy(
+                () -> standby.election().campaign(new Candidate("b", "b"), Duration.ofSeconds(3)))
+            .isInstanceOf(UnavailableException.class)
+            .hasMessageContainingAll("could take over", "read-only");
+      }
     }
-    outside.sql(alter + " set default_transaction_read_only = on");
 
     try (Storage storage = database.open()) {
       assertThat(TestDatabase.records(storage)).containsEntry("a", "1");

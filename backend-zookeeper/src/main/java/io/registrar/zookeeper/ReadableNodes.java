@@ -5,6 +5,10 @@ import io.registrar.internal.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -56,7 +60,7 @@ final class ReadableNodes implements AutoCloseable {
 
   private boolean walk(boolean first) throws InterruptedException {
     try {
-      if (!isReadable(client().getACL(root, new Stat()))) {
+      if (!isReadable(rightsOf(client(), root).access)) {
         Thread.sleep(AFTER_FAILOVER.toMillis());
       }
       long closed = closeTree(client(), root);
@@ -86,22 +90,65 @@ final class ReadableNodes implements AutoCloseable {
       throws KeeperException, InterruptedException {
     long closed = 0;
     try {
-      Stat stat = new Stat();
-      List<ACL> access = new ArrayList<>(client.getACL(path, stat));
-      if (stat.getNumChildren() > 0) {
-        for (String child : client.getChildren(path, false)) {
+      Rights rights = rightsOf(client, path);
+      List<ACL> access = new ArrayList<>(rights.access);
+      if (rights.stat.getNumChildren() > 0) {
+        List<String> children =
+            ask(
+                path,
+                reply ->
+                    client.getChildren(
+                        path, false, (code, at, any, names) -> reply.accept(code, names), null));
+        for (String child : children) {
           closed += closeTree(client, path + "/" + child);
         }
       }
       if (isReadable(access)) {
         access.remove(PUBLIC_READ);
-        client.setACL(path, access, stat.getAversion());
+        int version = rights.stat.getAversion();
+        ask(
+            path,
+            reply ->
+                client.setACL(
+                    path,
+                    access,
+                    version,
+                    (code, at, any, stat) -> reply.accept(code, stat),
+                    null));
         closed++;
       }
     } catch (KeeperException.NoNodeException | KeeperException.NoAuthException e) {
       LOG.debug("{} is gone, or belongs to another login", path);
     }
     return closed;
+  }
+
+  private record Rights(List<ACL> access, Stat stat) {}
+
+  private static Rights rightsOf(ZooKeeper client, String path)
+      throws KeeperException, InterruptedException {
+    return ask(
+        path,
+        reply ->
+            client.getACL(
+                path,
+                new Stat(),
+                (code, at, any, access, stat) -> reply.accept(code, new Rights(access, stat)),
+                null));
+  }
+
+  private record Reply<T>(int code, T value) {}
+
+  /** A blocking call would drop the leader's connection after {@code zookeeper.request.timeout}. */
+  private static <T> T ask(String path, Consumer<BiConsumer<Integer, T>> request)
+      throws KeeperException, InterruptedException {
+    BlockingQueue<Reply<T>> replies = new ArrayBlockingQueue<>(1);
+    request.accept((code, value) -> replies.add(new Reply<>(code, value)));
+    Reply<T> reply = replies.take();
+    if (reply.code != KeeperException.Code.OK.intValue()) {
+      throw KeeperException.create(KeeperException.Code.get(reply.code), path);
+    }
+    return reply.value;
   }
 
   /** A list with other rights is an operator's choice. A client may have several identities. */

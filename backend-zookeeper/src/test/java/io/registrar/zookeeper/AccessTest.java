@@ -11,6 +11,9 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.Direction;
+import io.registrar.tck.fault.TcpProxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,6 +108,26 @@ class AccessTest {
 
       assertThat(nodes).filteredOn(AccessTest::isPublic).containsExactly(root + "/journal");
       Registries.commit(session, "a", "3");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void closingOutlastsTheClientsRequestTimeout() throws Exception {
+    Path config = Files.writeString(directory.resolve("client"), "zookeeper.request.timeout=20");
+    String direct = "zk://ann:secret@" + server.connectString() + "/slow";
+    try (Storage storage = Registries.open(direct, Map.of("zk_access", "readable"))) {
+      Registries.commit(Registries.lead(storage), "a", "1");
+    }
+    try (TcpProxy slow = TcpProxy.to(server.address())) {
+      slow.delay(Direction.TO_CLIENT, Duration.ofMillis(100));
+      String url = "zk://ann:secret@127.0.0.1:" + slow.address().getPort() + "/slow";
+      try (Storage storage = Registries.open(url, Map.of("zk_client_config", config.toString()))) {
+        StorageSession session = Registries.lead(storage);
+        Deadline.after(Duration.ofMinutes(1))
+            .await("the root is closed", () -> !isPublic("/slow/registry"));
+        Registries.commit(session, "a", "2");
+      }
     }
   }
 

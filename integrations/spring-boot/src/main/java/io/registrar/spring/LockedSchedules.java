@@ -70,10 +70,14 @@ final class LockedSchedules extends StaticMethodMatcherPointcutAdvisor
     ScheduledTaskRegistrar scheduling = tasks;
     if (scheduling != null && call instanceof ProxyMethodInvocation proxied) {
       Class<?> target = AopUtils.getTargetClass(proxied.getProxy());
-      var schedules = schedulesOf(AopUtils.getMostSpecificMethod(call.getMethod(), target));
-      ScheduledTurn.ASKING.set(
-          new Turn(
-              proxied.getProxy(), call.getMethod(), List.copyOf(schedules), scheduling, values));
+      List<Scheduled> schedules =
+          schedulesOf(AopUtils.getMostSpecificMethod(call.getMethod(), target)).stream()
+              .filter(it -> !Scheduled.CRON_DISABLED.equals(values.resolveStringValue(it.cron())))
+              .toList();
+      if (!schedules.isEmpty()) {
+        ScheduledTurn.ASKING.set(
+            new Turn(proxied.getProxy(), call.getMethod(), schedules, scheduling, values));
+      }
     }
     try {
       return call.proceed();

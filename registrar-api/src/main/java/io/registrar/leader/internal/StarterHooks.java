@@ -29,7 +29,7 @@ public interface StarterHooks {
 
   /**
    * If another application could have the same registry by default, waits for the first copy of the
-   * records: for ten seconds at most, and not while the storage is away.
+   * records: for ten seconds at most, or until an attempt to reach the storage has failed.
    *
    * @throws IllegalStateException if another application has led the registry last
    */

@@ -46,6 +46,8 @@ public final class EmbedderOptions implements OptionTexts {
     if (find(AccessFlags.CREDENTIALS).isPresent() || find(AccessFlags.TLS_CA).isPresent()) {
       LOGINS.forEach(option -> texts.putIfAbsent(option.name(), "true"));
     }
+    // This port has no routes for agents, so it is as closed as its logins for changes make it.
+    texts.put(AccessFlags.AGENTS.name(), get(AccessFlags.READWRITE).toString());
   }
 
   /**

@@ -73,7 +73,7 @@ final class PostgresSql {
       update registrar_lease set expires_at = '-infinity'
       where name = :name and term = :term and expires_at = :seen::timestamptz
       """;
-      // A leader can do without the journal.
+      // A leader can do without the journal. Only the last line fails in a read-only transaction.
       case TRY_RIGHTS ->
           PrimaryHint.joined(
               """
@@ -84,7 +84,8 @@ final class PostgresSql {
           explain delete from registrar_epoch where false
           explain insert into registrar_record (name) select name from registrar_record where false
           explain update registrar_record set value = value where false
-          explain delete from registrar_record where false""");
+          explain delete from registrar_record where false
+          select from registrar_head where false for update""");
       case BEGIN_SNAPSHOT -> "begin transaction isolation level repeatable read, read only";
       // Over a Unix domain socket neither end has an address.
       case READ_CLOCK ->

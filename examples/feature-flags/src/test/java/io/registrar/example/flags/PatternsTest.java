@@ -77,6 +77,7 @@ class PatternsTest {
   static final RecordType<Worker> WORKERS =
       RecordType.json("worker", Worker.class, Worker::id)
           .expiring(worker -> Optional.of(worker.seen()), Duration.ofMinutes(1))
+          .withGrace(Duration.ofMinutes(1))
           .onExpiry(worker -> requeueJobsOf(worker.id()));
 
   private static Operation<Boolean> requeueJobsOf(String worker) {

@@ -117,8 +117,18 @@ class ScheduledMethodsTest {
   @EnableAutoConfiguration
   @EnableScheduling
   @EnableSchedulerLock(defaultLockAtMostFor = "10m")
-  @Import(Daily.class)
+  @Import({Daily.class, SwitchedOff.class})
   static class WithADelay {}
+
+  static class SwitchedOff {
+    static final AtomicInteger RUNS = new AtomicInteger();
+
+    @Scheduled(cron = "${purge.cron:-}")
+    @SchedulerLock(name = "off")
+    public void run() {
+      RUNS.incrementAndGet();
+    }
+  }
 
   static class Daily {
     static final AtomicInteger RUNS = new AtomicInteger();
@@ -143,12 +153,14 @@ class ScheduledMethodsTest {
         .withBean(LeaderElector.class, () -> next)
         .run(
             context -> {
+              context.getBean(SwitchedOff.class).run(); // no turn, so it is skipped for good
               await()
                   .during(Duration.ofSeconds(2))
                   .atMost(ofMinutes(1))
                   .until(() -> Daily.RUNS.get() == 0);
               old.close();
               await().atMost(ofMinutes(1)).until(() -> Daily.RUNS.get() == 1);
+              await().during(Duration.ofSeconds(2)).until(() -> SwitchedOff.RUNS.get() == 0);
             });
   }
 

@@ -105,7 +105,8 @@ record Slot(
         || Boolean.TRUE.equals(
             marks.isIgnorableType(config.introspectClassAnnotations(one.getType()).getClassInfo()))
         || name.matches("bitmap\\$.*|.*\\$lzy\\d*") // Scala's lazy values
-        || field.getType().getName().equals("kotlin.Lazy");
+        || field.getType().getName().equals("kotlin.Lazy")
+        || field.getType().getPackageName().equals("java.util.concurrent.locks");
   }
 
   /** An {@code isFinished()} beside a time {@code finished} is none, though Jackson thinks so. */
@@ -158,6 +159,16 @@ record Slot(
       return in(owner);
     } catch (ReflectiveOperationException failsWhileUnset) {
       return unset;
+    }
+  }
+
+  /** Whether its accessor gives a set or a map without an order, as a defensive copy may be. */
+  boolean hidesOrderIn(Object owner) {
+    try {
+      Object view = accessor != null && accessor.trySetAccessible() ? accessor.invoke(owner) : null;
+      return (view instanceof Set || view instanceof Map) && Order.of(view) == Order.NONE;
+    } catch (ReflectiveOperationException showsNothing) {
+      return false;
     }
   }
 

@@ -122,7 +122,8 @@ final class Twins {
       return hash(entry.getKey(), depth);
     }
     Shape shape = comparison.shapes.get(value.getClass());
-    int hash = shape.kind() == Shapes.Kind.VALUE ? value.hashCode() : 0;
+    boolean byValue = shape.kind() == Shapes.Kind.VALUE || shape.kind() == Shapes.Kind.EQUALS;
+    int hash = byValue ? value.hashCode() : 0;
     if (depth > 0 && shape.kind() == Shapes.Kind.FIELDS) {
       for (Slot slot : shape.slots()) {
         hash = 31 * hash + (slot.supplied() ? 0 : hash(slot.in(value), depth - 1));

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import io.registrar.record.internal.json.Shapes.Shape;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -154,6 +156,12 @@ final class ValueComparison {
       if (loss != null
           && (Objects.equals(slot.unset(), one) || Objects.equals(slot.unset(), other))) {
         loss = of(slot.seenIn(put), slot.seenIn(back));
+      }
+      if (loss == Loss.ORDER && slot.hidesOrderIn(put)) {
+        loss =
+            one instanceof Map<?, ?> some && other instanceof Map<?, ?> copy
+                ? of(new HashMap<>(some), copy)
+                : one instanceof Set<?> some ? of(new HashSet<>(some), other) : loss;
       }
       if (loss != null) {
         loss = (one != null && other != null && isAbsent(one) ? Loss.NULL : loss).in(slot.field());
