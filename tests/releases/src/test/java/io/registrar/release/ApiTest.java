@@ -58,7 +58,7 @@ class ApiTest {
     String steps =
         Files.readString(Checkout.file("CHANGELOG.md"))
             .split("### When you upgrade")[1]
-            .split("\n##")[0];
+            .split("\n###? ")[0];
     for (String intended : listed("breaks")) {
       String name = intended.split("[( ]")[0].replaceFirst("#new$", "").replaceFirst(".*[.#]", "");
       assertThat(steps)
