@@ -28,8 +28,8 @@ launch() {
   else
     build_if_missing
     more=$target/lib
-    # Only the command starts often enough between two builds.
-    [ "$module" != registrar-cli ] || share_classes "$target/shared-classes" "$more" ""
+    # Only the command starts often enough between two builds. The checkout's owner could not delete another user's archive.
+    [ "$module" != registrar-cli ] || [ ! -O "$target" ] || share_classes "$target/shared-classes" "$more" ""
   fi
   # The jar names those that it needs, so they come first. In a checkout, one that was built long ago names none.
   class_path=$jar:$more/*${REGISTRAR_CLASSPATH:+:$REGISTRAR_CLASSPATH}

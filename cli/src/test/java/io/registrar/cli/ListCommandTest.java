@@ -19,12 +19,11 @@ class ListCommandTest {
       textBlock =
           """
           200 | {"kinds":{"job":7}}                   | job    | 7
-          200 | {"ageMillis":20,"kinds":{"job":7}}    | job    | 7
-          200 | {"ageMillis":60000,"kinds":{"job":7}} | master | 1
+          200 | {"ageMillis":20,"kinds":{"job":7}}    | master | 1
           503 | {"error":"no copy"}                   | master | 1
           """)
-  void onlyAMasterWithoutACurrentCopyMustSendAllRecords(
-      int status, String counts, String kind, int count) throws Exception {
+  void onlyTheLeadersCountsAreTaken(int status, String counts, String kind, int count)
+      throws Exception {
     ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
     try (TestRegistrar stored = TestRegistrar.of();
         StubServers servers = new StubServers()) {

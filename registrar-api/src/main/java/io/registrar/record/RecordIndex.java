@@ -5,6 +5,7 @@ import io.registrar.record.internal.tree.TreeIndex;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * [For embedders] Finds the records of one type by something other than their ids, in any view: a
@@ -50,5 +51,11 @@ public final class RecordIndex<V> {
     return tree.size() == 0
         ? List.of()
         : index.lookUp(tree, key).map(entry -> Records.valueOf(entry, type)).toList();
+  }
+
+  Stream<V> lookUpAfter(EntryTree<RecordEntry> tree, String key, String id) {
+    return tree.size() == 0
+        ? Stream.empty()
+        : index.lookUpAfter(tree, key, id).map(entry -> Records.valueOf(entry, type));
   }
 }

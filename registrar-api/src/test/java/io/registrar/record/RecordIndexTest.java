@@ -39,6 +39,14 @@ class RecordIndexTest {
   }
 
   @Test
+  void aPageBeginsAfterItsId() {
+    assertThat(records.lookUpAfter(byTag, "red", "")).containsExactly(A, B);
+    assertThat(records.lookUpAfter(byTag, "red", "a")).containsExactly(B);
+    assertThat(records.lookUpAfter(byTag, "blue", "a")).isEmpty();
+    assertThat(Records.EMPTY.lookUpAfter(byTag, "red", "")).isEmpty();
+  }
+
+  @Test
   void aChangeToAnotherTypeDoesNotRebuildIt() {
     records.lookUp(byTag, "red");
     records.with(RecordType.json("other", Job.class, Job::id), A).lookUp(byTag, "blue");

@@ -25,9 +25,6 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = "Lists the record kinds with their counts, or the records of one kind.")
 public final class ListVerb extends InspectVerb {
-  /** A standby's copy that is younger is as good as a read of the storage. */
-  private static final long CURRENT_MILLIS = 1000;
-
   @Parameters(arity = "0..1", paramLabel = "KIND", description = "A record kind, such as agent.")
   private @Nullable String kind;
 
@@ -43,12 +40,12 @@ public final class ListVerb extends InspectVerb {
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
     if (kind == null && source.isMaster()) {
-      // A master without a current copy can still read its storage.
+      // Only a confirmed leader knows the current counts; any other master reads its storage.
       Optional<JsonNode> counts =
           source
               .client()
               .askIfOffered("/records")
-              .filter(answer -> answer.path("ageMillis").asLong() < CURRENT_MILLIS)
+              .filter(answer -> !answer.has("ageMillis"))
               .map(answer -> answer.path("kinds"))
               .filter(JsonNode::isObject);
       if (counts.isPresent()) {

@@ -47,6 +47,10 @@ public final class TreeIndex<E extends TreeEntry> {
     return tableOf(tree).byKey.getOrDefault(key, none).stream();
   }
 
+  public Stream<E> lookUpAfter(EntryTree<E> tree, String key, String id) {
+    return tableOf(tree).byKey.getOrDefault(key, none).after(id);
+  }
+
   private Table<E> tableOf(EntryTree<E> tree) {
     Table<E> table = tree.ownTables().get(this);
     if (table == null) {

@@ -10,7 +10,8 @@ export function harmless(text) {
  * characters stays.
  */
 export function exact(name) {
-  return name.replace(/(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}␣]/gu, escaped).replace(/(?<=^| ) | (?=$| )/g, "␣");
+  return name.replace(/(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}␣]/gu, escaped)
+    .replace(/^ +| +$| {2,}/g, spaces => "␣".repeat(spaces.length));
 }
 
 function escaped(character) {

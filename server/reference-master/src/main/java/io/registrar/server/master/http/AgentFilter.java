@@ -7,7 +7,6 @@ import io.registrar.record.AgentState;
 import io.registrar.record.Drain;
 import io.registrar.record.RecordIndex;
 import io.registrar.record.Registry;
-import io.registrar.spi.RecordKey;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -84,8 +83,7 @@ record AgentFilter(
   Stream<Agent> select(Registry registry, String after) {
     return state
         .filter(status -> status != Status.REGISTERED)
-        .map(status -> registry.lookUp(BY_STATUS, status.name()).stream())
-        .map(some -> some.filter(agent -> RecordKey.compareIds(agent.id(), after) > 0))
+        .map(status -> registry.records().lookUpAfter(BY_STATUS, status.name(), after))
         .orElseGet(() -> registry.after(Agent.TYPE, after))
         .filter(this);
   }
