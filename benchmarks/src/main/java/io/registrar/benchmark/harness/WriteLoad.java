@@ -2,7 +2,6 @@ package io.registrar.benchmark.harness;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,16 +42,6 @@ public final class WriteLoad {
   public void warmUp(double seconds) throws Exception {
     rate(64, seconds * 0.6);
     rate(1, seconds * 0.4);
-  }
-
-  /** Reports the rate of each number of callers, after a short run that is not counted. */
-  public void reportRates(Trial trial, int... callers) throws Exception {
-    for (int count : callers) {
-      rate(count, trial.options().seconds / 4);
-      ProcessorUse use = ProcessorUse.now();
-      trial.report("rate" + count, rate(count, trial.options().seconds));
-      trial.report("busy" + count, use.shareSince());
-    }
   }
 
   /** Reports the latency at 1,000 and at 10,000 writes a second. */
@@ -107,19 +96,6 @@ public final class WriteLoad {
     return (position() - first) / Measurements.secondsSince(start);
   }
 
-  /** Writes a second, when each caller writes again on the thread that answered it. */
-  public double chainedRate(int callers, double seconds) throws Exception {
-    long first = position();
-    long start = System.nanoTime();
-    CompletableFuture<?>[] ends = new CompletableFuture<?>[callers];
-    for (int i = 0; i < callers; i++) {
-      ends[i] = new CompletableFuture<>();
-      chain(() -> Measurements.secondsSince(start) < seconds, ends[i]);
-    }
-    CompletableFuture.allOf(ends).get();
-    return (position() - first) / Measurements.secondsSince(start);
-  }
-
   /** Submits writes while the condition holds, and waits for the last of them. */
   public void submit(int callers, BooleanSupplier running) throws Exception {
     Semaphore idle = new Semaphore(callers);
@@ -139,25 +115,6 @@ public final class WriteLoad {
     idle.acquire(callers);
     if (failure.get() != null) {
       throw new ExecutionException(failure.get());
-    }
-  }
-
-  private void chain(BooleanSupplier running, CompletableFuture<?> end) {
-    try {
-      target
-          .write(next.getAndIncrement())
-          .whenComplete(
-              (result, e) -> {
-                if (e != null) {
-                  end.completeExceptionally(e);
-                } else if (running.getAsBoolean()) {
-                  chain(running, end);
-                } else {
-                  end.complete(null);
-                }
-              });
-    } catch (Exception e) {
-      end.completeExceptionally(e);
     }
   }
 }

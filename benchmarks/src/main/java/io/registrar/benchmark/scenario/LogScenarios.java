@@ -1,7 +1,6 @@
 package io.registrar.benchmark.scenario;
 
 import io.registrar.Registrar;
-import io.registrar.benchmark.harness.BenchmarkOptions;
 import io.registrar.benchmark.harness.Latencies;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Measurements;
@@ -9,7 +8,6 @@ import io.registrar.benchmark.harness.ProcFiles;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.SlowSync;
 import io.registrar.benchmark.harness.Subprocess;
-import io.registrar.benchmark.harness.SyncBaseline;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.harness.WriteLoad;
 import io.registrar.spi.Storage;
@@ -49,15 +47,7 @@ public final class LogScenarios {
   }
 
   static void callers(Trial trial, int size) throws Exception {
-    BenchmarkOptions options = trial.options();
-    WriteLoad load = start(trial, size, options.records);
-    SyncBaseline.compare(trial, load);
-    load.reportRates(trial, 1);
-    for (int callers : List.of(64, 1000)) {
-      load.reportRates(trial, callers);
-      trial.report("chained" + callers, load.chainedRate(callers, options.seconds));
-    }
-    UseScenario.reportHeap(trial);
+    UseScenario.measure(trial, start(trial, size, trial.options().records));
   }
 
   static void paced(Trial trial) throws Exception {

@@ -62,8 +62,7 @@ public final class Scenarios {
         trial -> StandbyScenario.idle(trial, List.of(StoreLocation.log(trial.directory()))));
     all.put("idle-log", trial -> StandbyScenario.idle(trial, threeMembers(trial)));
     all.put("expiry-log", ExpiryScenario::run);
-    all.put("mariadb", MariaDbScenario::run);
-    all.put("socket", SocketScenario::run);
+    all.put("mariadb", trial -> UseScenario.run(trial, StoreLocation.mariaDb(trial)));
     all.put("wide", WideScenario::run);
     all.put("masters", HttpScenario::run);
     return Map.copyOf(all);

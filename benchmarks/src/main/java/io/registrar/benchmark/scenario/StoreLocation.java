@@ -43,7 +43,7 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
   /** Starts a server for it. */
   static StoreLocation mariaDb(Trial trial) throws Exception {
     return new StoreLocation(
-        "jdbc", trial.directory(), Map.of("jdbc_url", MariaDbScenario.startServer(trial)));
+        "jdbc", trial.directory(), Map.of("jdbc_url", InstalledMariaDb.startServer(trial)));
   }
 
   /** The members of one log, one for each port. */

@@ -4,7 +4,6 @@ import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.SyncBaseline;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.harness.WriteLoad;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 
 /** What an embedder can expect of one storage: latency, rate and heap. */
@@ -15,12 +14,14 @@ final class UseScenario {
     SampleAgents agents = new SampleAgents(trial.options().records);
     WriteLoad load = new RegistrarTarget(RegistrarTarget.recover(location), agents).filled();
     load.warmUp(trial.options().warmUpSeconds);
-    SyncBaseline.compare(trial, load);
-    load.reportRates(trial, 1, 64);
-    reportHeap(trial);
+    measure(trial, load);
   }
 
-  static void reportHeap(Trial trial) throws IOException {
+  /** Takes a load that has warmed up. */
+  static void measure(Trial trial, WriteLoad load) throws Exception {
+    SyncBaseline.compare(trial, load);
+    load.rate(64, trial.options().seconds / 4); // not counted
+    trial.report("rate64", load.rate(64, trial.options().seconds));
     System.gc();
     trial.report("heap", ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6);
   }

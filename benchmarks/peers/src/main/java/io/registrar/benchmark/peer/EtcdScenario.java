@@ -9,7 +9,6 @@ import io.etcd.jetcd.maintenance.StatusResponse;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
-import io.registrar.benchmark.harness.SyncBaseline;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.harness.WriteLoad;
 import java.io.IOException;
@@ -21,12 +20,6 @@ import java.util.stream.IntStream;
 /** Three members of the etcd on the PATH, and a gRPC client that talks to their leader. */
 final class EtcdScenario {
   private EtcdScenario() {}
-
-  static void run(Trial trial) throws Exception {
-    WriteLoad load = start(trial);
-    SyncBaseline.compare(trial, load);
-    load.reportRates(trial, 1);
-  }
 
   /** Returns the load after its warm-up. The client stays open until the process ends. */
   static WriteLoad start(Trial trial) throws Exception {

@@ -15,8 +15,6 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
-import com.alipay.sofa.jraft.rpc.RpcContext;
-import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.registrar.benchmark.harness.Loopback;
@@ -26,7 +24,6 @@ import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
-import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,15 +34,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 
 /** A SOFAJRaft node with its default, synced log. Its state is a sorted map. */
-final class JraftMember extends StateMachineAdapter implements RpcProcessor<JraftMember.Put> {
+final class JraftMember extends StateMachineAdapter {
   private final Map<String, byte[]> records = new ConcurrentSkipListMap<>();
   private final CountDownLatch leading = new CountDownLatch(1);
   private final Node node;
-
-  /** A client's request. A class, because the RPC library cannot deserialize a record. */
-  static final class Put implements Serializable {
-    byte[] entry = new byte[0];
-  }
 
   /** Listens at the port, whichever its id names. Takes no snapshots if the interval is 0. */
   JraftMember(String self, int port, String members, Path directory, int snapshotSeconds)
@@ -65,7 +57,6 @@ final class JraftMember extends StateMachineAdapter implements RpcProcessor<Jraf
     // The library's factory would listen on every address.
     BoltRpcServer server = new BoltRpcServer(new RpcServer(Loopback.HOST, port, true));
     RaftRpcServerFactory.addRaftRequestProcessors(server);
-    server.registerProcessor(this);
     node = new RaftGroupService("benchmark", id, options, server).start();
   }
 
@@ -145,15 +136,5 @@ final class JraftMember extends StateMachineAdapter implements RpcProcessor<Jraf
             done.run(new Status(RaftError.EIO, "%s", e));
           }
         });
-  }
-
-  @Override
-  public void handleRequest(RpcContext context, Put request) {
-    append(request.entry).whenComplete((status, failure) -> context.sendResponse(failure == null));
-  }
-
-  @Override
-  public String interest() {
-    return Put.class.getName();
   }
 }

@@ -23,8 +23,6 @@ public final class PeerScenarios {
   public static void main(String[] arguments) throws IOException {
     Trial.runAndExit(
         Map.ofEntries(
-            Map.entry("etcd", EtcdScenario::run),
-            Map.entry("jraft", JraftScenario::run),
             Map.entry("paced-jraft", JraftScenario::paced),
             Map.entry("turns", PeerScenarios::chart),
             Map.entry(
