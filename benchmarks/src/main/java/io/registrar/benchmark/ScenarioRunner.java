@@ -46,8 +46,6 @@ final class ScenarioRunner {
     this.arguments = arguments;
     figures.put(ResultTable.OPTIONS + ".records", (double) options.records);
     figures.put(ResultTable.OPTIONS + ".large", options.records * 10.0);
-    figures.put(ResultTable.OPTIONS + ".burst", (double) (options.records / 10));
-    figures.put(ResultTable.OPTIONS + ".disk", options.diskSeconds);
   }
 
   static boolean isPeer(String scenario) {
@@ -136,7 +134,7 @@ final class ScenarioRunner {
               .redirectErrorStream(true)
               .redirectOutput(Trial.checkout().resolve(log).toFile())
               .start();
-      long limit = parts(scenario) * options.timeoutSeconds + (long) options.diskSeconds;
+      long limit = parts(scenario) * options.timeoutSeconds;
       if (!process.waitFor(limit, TimeUnit.SECONDS)) {
         throw new IOException("timed out after " + limit + " s; see " + log);
       }

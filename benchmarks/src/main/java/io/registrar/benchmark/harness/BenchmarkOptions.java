@@ -84,9 +84,6 @@ public final class BenchmarkOptions {
           "Warm-up; twice this for three members and in comparisons, four times for three HTTP masters.")
   public double warmUpSeconds = 8;
 
-  @Option(names = "--disk_seconds", description = "Duration of the disk row.")
-  public double diskSeconds = 45;
-
   @Option(
       names = "--paced_seconds",
       description = "Duration of each of the three runs at a fixed rate.")
@@ -113,9 +110,7 @@ public final class BenchmarkOptions {
 
   @Option(
       names = "--timeout_seconds",
-      description =
-          "Limit for one scenario, one round of a comparison or one system of the chart, on top"
-              + " of --disk_seconds.")
+      description = "Limit for one scenario, one round of a comparison or one system of the chart.")
   public int timeoutSeconds = 600;
 
   @Option(names = "--directory", description = "A directory on the disk to measure.")

@@ -97,13 +97,6 @@ public final class ProcFiles {
         .sum();
   }
 
-  /** How often the kernel has dropped a packet because an accept queue was full. */
-  public static long listenOverflows() throws IOException {
-    List<String> namesAndValues = lines("net/netstat");
-    int column = List.of(namesAndValues.get(0).split(" ")).indexOf("ListenOverflows");
-    return Long.parseLong(namesAndValues.get(1).split(" ")[column]);
-  }
-
   private static long number(String file, String name) throws IOException {
     return Long.parseLong(field(file, name).orElseThrow().split(" ")[0]);
   }

@@ -3,7 +3,6 @@ package io.registrar.benchmark.scenario;
 import io.registrar.benchmark.harness.HttpLoad;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Measurements;
-import io.registrar.benchmark.harness.ProcFiles;
 import io.registrar.benchmark.harness.ProcessorUse;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
@@ -36,8 +35,7 @@ final class HttpScenario {
     Process leader = Objects.requireNonNull(masters.remove(port));
     HttpScenario scenario = new HttpScenario(trial);
     scenario.registerAll(port);
-    scenario.reportRates(port, leader, 4 * trial.options().warmUpSeconds);
-    scenario.connectAtOnce(port);
+    scenario.reportRates(port, 4 * trial.options().warmUpSeconds);
     scenario.failOver(leader, masters.keySet());
   }
 
@@ -86,32 +84,19 @@ final class HttpScenario {
     }
   }
 
-  /** Reports requests a second, and the server's processor time for each in microseconds. */
-  void reportRates(int port, Process server, double warmUpSeconds) throws IOException {
+  /** Reports requests a second, and the share of the processors in use. */
+  void reportRates(int port, double warmUpSeconds) throws IOException {
     double seconds = trial.options().seconds;
-    for (int connections : List.of(64, 1000, 1)) {
+    for (int connections : List.of(64, 1000)) {
       try (HttpLoad load = new HttpLoad(port, connections, agents, next)) {
         load.sendFor(connections == 64 ? warmUpSeconds : seconds / 4);
-        double before = processorMicros(server);
         ProcessorUse use = ProcessorUse.now();
         long start = System.nanoTime();
         long requests = load.sendFor(seconds);
         trial.report("rate" + connections, requests / Measurements.secondsSince(start));
         trial.report("busy" + connections, use.shareSince());
-        trial.report("cpu" + connections, (processorMicros(server) - before) / requests);
       }
     }
-  }
-
-  private void connectAtOnce(int port) throws IOException {
-    int connections = agents.count() / 10;
-    long overflows = ProcFiles.listenOverflows();
-    long start = System.nanoTime();
-    try (HttpLoad load = new HttpLoad(port, connections, agents, next)) {
-      load.send(connections);
-      trial.report("burst", Measurements.secondsSince(start));
-    }
-    trial.report("overflows", (double) (ProcFiles.listenOverflows() - overflows));
   }
 
   private void failOver(Process leader, Set<Integer> standbys) throws Exception {
@@ -135,9 +120,5 @@ final class HttpScenario {
                 .toURL()
                 .openStream()
                 .close());
-  }
-
-  private static double processorMicros(Process process) {
-    return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e3;
   }
 }

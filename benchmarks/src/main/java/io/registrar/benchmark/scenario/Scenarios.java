@@ -46,9 +46,6 @@ public final class Scenarios {
         "use-leveldb", trial -> UseScenario.run(trial, StoreLocation.levelDb(trial.directory())));
     all.put("use-jdbc", trial -> UseScenario.run(trial, StoreLocation.jdbc(trial)));
     all.put("use-zookeeper", trial -> UseScenario.run(trial, StoreLocation.zooKeeper(trial)));
-    all.put("written-small", trial -> LogScenarios.bytesWritten(trial, 2000));
-    all.put("written-full", trial -> LogScenarios.bytesWritten(trial, trial.options().records));
-    all.put("disk", LogScenarios::diskUse);
     all.put("standby-log", trial -> StandbyScenario.run(trial, threeMembers(trial)));
     all.put("current-log", trial -> CurrentReadScenario.run(trial, threeMembers(trial)));
     all.put(
