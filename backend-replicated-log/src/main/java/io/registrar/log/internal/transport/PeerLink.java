@@ -43,7 +43,6 @@ final class PeerLink {
   private @Nullable Member acceptedAs;
   private volatile @Nullable PeerStream route;
   private volatile @Nullable PeerStream lastUsed;
-  private volatile Optional<Member> shown = Optional.empty();
 
   /** The {@link System#nanoTime} of the last answer to a dial, if another ensemble gave it. */
   private volatile Optional<Long> foreignAt = Optional.empty();
@@ -127,7 +126,7 @@ final class PeerLink {
       dialed = stream;
       dialedAs = as;
       foreignAt = Optional.empty();
-      joined(stream, before, as);
+      joined(stream, before);
     }
     replace(before);
   }
@@ -143,7 +142,7 @@ final class PeerLink {
       before = accepted;
       accepted = stream;
       acceptedAs = as;
-      joined(stream, before, as);
+      joined(stream, before);
     }
     replace(before);
   }
@@ -214,7 +213,6 @@ final class PeerLink {
     long now = System.nanoTime();
     return new PeerState(
         reach(),
-        shown,
         dropped.sum(),
         streams.stream().mapToLong(PeerStream::bytesWaiting).sum(),
         failure,
@@ -258,8 +256,7 @@ final class PeerLink {
     return streams;
   }
 
-  private void joined(PeerStream stream, @Nullable PeerStream before, Member as) {
-    shown = Optional.of(as);
+  private void joined(PeerStream stream, @Nullable PeerStream before) {
     if (route == null || route == before) {
       route = stream;
     }

@@ -1,6 +1,5 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.log.paxos.Member;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -8,7 +7,6 @@ import java.util.Optional;
  * The state of the link to one member.
  *
  * @param reach which connections are open
- * @param shown the identity in its last hello; empty if it never connected
  * @param framesDropped frames dropped for lack of a connection or queue space
  * @param bytesWaiting bytes queued for it
  * @param failure why the last dial failed; empty after a success
@@ -19,7 +17,6 @@ import java.util.Optional;
  */
 public record PeerState(
     Reach reach,
-    Optional<Member> shown,
     long framesDropped,
     long bytesWaiting,
     Optional<String> failure,

@@ -71,7 +71,6 @@ class SlownessMonitorTest {
   private static PeerState link(long roundTripMillis, long queueMillis) {
     return new PeerState(
         PeerState.Reach.BOTH,
-        Optional.empty(),
         0,
         0,
         Optional.empty(),
