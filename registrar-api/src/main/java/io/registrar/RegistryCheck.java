@@ -12,48 +12,26 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.function.Function;
 
-/** [For embedders] Reads a whole registry and reports any damage, without leading it. */
+/**
+ * [Internal] Reads a whole registry and reports any damage, without leading it.
+ *
+ * @hidden
+ */
 public final class RegistryCheck {
   private RegistryCheck() {}
 
   /**
-   * Verifies the records against the header and decodes those of known types.
+   * Verifies the records against the header and decodes those of the built-in types. It is for a
+   * tool that lacks the program's types, so a kind of Mesos counts as the program's own unless it
+   * has a built-in record.
    *
-   * @param types the types that are known; records of other kinds are only counted
    * @return one sentence per problem; empty if there is none
    * @throws StorageException if the records cannot be read; {@code DamagedException} gives the
    *     location
    */
-  public static List<String> run(Snapshot snapshot, Collection<RecordType<?>> types)
-      throws StorageException {
-    return check(snapshot, records -> types);
-  }
-
-  /**
-   * For a tool that lacks the program's types. A kind of Mesos counts as the program's own unless
-   * it has a built-in record.
-   *
-   * @hidden
-   */
   public static List<String> ofAnyProgram(Snapshot snapshot) throws StorageException {
-    return check(
-        snapshot,
-        records ->
-            RegistrarOptions.BUILT_IN.stream()
-                .filter(
-                    it ->
-                        !MesosKinds.has(it.kind())
-                            || records.stored(it.kind()).anyMatch(MesosKinds::isBuiltIn))
-                .toList());
-  }
-
-  private static List<String> check(
-      Snapshot snapshot, Function<Records, Collection<RecordType<?>>> types)
-      throws StorageException {
     RegistryHead head = RegistryHead.of(snapshot);
     Records records = StoredRegistry.records(snapshot);
     List<String> findings = new ArrayList<>();
@@ -71,8 +49,11 @@ public final class RegistryCheck {
               + RegistryValidation.explain(RegistryHeader.read(snapshot.header()), records)
               + "; stop no master, and see \"Records changed by hand\" in the runbook");
     }
-    for (RecordType<?> type : types.apply(records)) {
-      records.stored(type.kind()).forEach(record -> read(record, type, findings));
+    for (RecordType<?> type : RegistrarOptions.BUILT_IN) {
+      String kind = type.kind();
+      if (!MesosKinds.has(kind) || records.stored(kind).anyMatch(MesosKinds::isBuiltIn)) {
+        records.stored(kind).forEach(record -> read(record, type, findings));
+      }
     }
     return findings;
   }

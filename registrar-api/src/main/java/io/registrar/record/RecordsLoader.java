@@ -44,18 +44,11 @@ public final class RecordsLoader {
    * @param types the types that this program knows; records of other kinds are kept as they are
    */
   public RecordsLoader(Collection<RecordType<?>> types) {
-    this(types, Set.of());
+    this(types, Set.of(), Runnable::run);
   }
 
   /**
-   * @param types the types that this program knows; records of other kinds are kept as they are
    * @param dispensable the keys of records that are allowed to be undecodable
-   */
-  public RecordsLoader(Collection<RecordType<?>> types, Set<RecordKey> dispensable) {
-    this(types, dispensable, Runnable::run);
-  }
-
-  /**
    * @param watched runs each call of an embedder's codec, at once and on the calling thread
    */
   public RecordsLoader(

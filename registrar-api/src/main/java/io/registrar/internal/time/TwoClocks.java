@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -63,14 +62,6 @@ public final class TwoClocks implements Ages {
    */
   @GuardedBy("lock")
   private long highestStamp;
-
-  public TwoClocks(Clock local, LongSupplier nanoTime) {
-    this(
-        local,
-        nanoTime,
-        new StampLags(List.of(), nanoTime, CompletableFuture::completedFuture),
-        List.of());
-  }
 
   /**
    * @param earlier what earlier terms have measured

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +17,9 @@ class TwoClocksTest {
 
   private final SettableClock own = new SettableClock(BEGIN);
   private final AtomicLong elapsed = new AtomicLong(-5);
-  private final TwoClocks clocks = new TwoClocks(own, elapsed::get);
+  private final StampLags lags =
+      new StampLags(List.of(), elapsed::get, CompletableFuture::completedFuture);
+  private final TwoClocks clocks = new TwoClocks(own, elapsed::get, lags, List.of());
 
   private void pass(Duration time) {
     own.advance(time);
