@@ -20,6 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import org.apache.commons.io.TaggedIOException;
+import org.apache.commons.io.input.TeeInputStream;
+import org.apache.commons.io.output.TaggedOutputStream;
 
 /**
  * [For embedders] One version of a registry in a file. {@link #save} writes any {@link Snapshot},
@@ -98,13 +101,15 @@ public final class SnapshotFile {
   public static SnapshotHeader receive(InputStream sent, Path file, Progress progress)
       throws StorageException, IOException {
     try (PendingFile pending = PendingFile.of(file);
-        TeeInputStream teeInputStream = new TeeInputStream(sent, pending.out())) {
+        InputStream copied = new TeeInputStream(sent, new TaggedOutputStream(pending.out()))) {
       SnapshotHeader header;
-      try (SnapshotReader reader = new SnapshotReader("the received data", teeInputStream)) {
+      try (SnapshotReader reader = new SnapshotReader("the received data", copied)) {
         readThrough(reader, progress);
         header = reader.describedAs();
       } catch (StorageException e) {
-        teeInputStream.requireWritten();
+        if (e.getCause() instanceof TaggedIOException ofFile) { // and not of the stream
+          throw ofFile.getCause();
+        }
         throw e;
       }
       pending.publish();

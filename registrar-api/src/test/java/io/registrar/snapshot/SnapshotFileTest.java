@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import io.registrar.Principal;
 import io.registrar.Progress;
 import io.registrar.Registrar;
@@ -28,6 +30,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +40,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -254,10 +258,24 @@ class SnapshotFileTest {
     assertThatThrownBy(() -> SnapshotFile.write(registrar.snapshot(), full, Progress.NONE))
         .isInstanceOf(IOException.class)
         .hasMessage("No space left on device");
-    TeeInputStream teeInputStream =
-        new TeeInputStream(new ByteArrayInputStream(new byte[10]), full);
-    assertThatThrownBy(teeInputStream::read).isInstanceOf(IOException.class);
-    assertThatThrownBy(teeInputStream::requireWritten).hasMessage("No space left on device");
+  }
+
+  @Test
+  void aDiskThatIsFullIsNotBlamedOnTheReceivedData() throws Exception {
+    byte[] noise = new byte[1 << 18]; // beyond the buffers, so that the disk fails during the read
+    new Random(1).nextBytes(noise);
+    ByteArrayOutputStream sent = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(sent)) {
+      out.write(noise);
+    }
+    Configuration small =
+        Configuration.unix().toBuilder().setAttributeViews("posix").setMaxSize(8192).build();
+    try (FileSystem disk = Jimfs.newFileSystem(small)) {
+      InputStream in = new ByteArrayInputStream(sent.toByteArray());
+      assertThatThrownBy(() -> SnapshotFile.receive(in, disk.getPath("saved"), Progress.NONE))
+          .isExactlyInstanceOf(IOException.class)
+          .hasMessage("out of disk space");
+    }
   }
 
   @Test
