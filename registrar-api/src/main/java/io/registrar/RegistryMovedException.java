@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Causes;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +20,6 @@ public final class RegistryMovedException extends Exception {
 
   /** Finds this exception in a failure's cause chain. */
   public static Optional<RegistryMovedException> in(@Nullable Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof RegistryMovedException moved) {
-        return Optional.of(moved);
-      }
-    }
-    return Optional.empty();
+    return Causes.find(failure, RegistryMovedException.class);
   }
 }

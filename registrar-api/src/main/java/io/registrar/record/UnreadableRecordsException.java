@@ -42,7 +42,7 @@ public final class UnreadableRecordsException extends IllegalArgumentException {
   }
 
   /** The first few keys, for a message. */
-  static String some(Collection<RecordKey> keys) {
+  public static String some(Collection<RecordKey> keys) {
     return keys.stream()
         .sorted()
         .limit(NAMED)

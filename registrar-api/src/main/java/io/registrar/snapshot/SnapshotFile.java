@@ -1,10 +1,10 @@
 package io.registrar.snapshot;
 
 import io.registrar.Progress;
-import io.registrar.RegistryHead;
 import io.registrar.RegistryState;
 import io.registrar.disk.internal.NamedFiles;
 import io.registrar.disk.internal.PendingFile;
+import io.registrar.internal.header.RegistryHeader;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;
@@ -58,7 +58,10 @@ public final class SnapshotFile {
    */
   public static SnapshotHeader write(Snapshot source, OutputStream out, Progress progress)
       throws StorageException, IOException {
-    requireFilled(RegistryHead.of(source));
+    RegistryHeader head = RegistryHeader.of(source.header());
+    if (head.state() == RegistryState.IMPORTING) {
+      throw new IncompatibleException(head.inactivity() + ": save the active registry instead");
+    }
     return write(source, Selection.ALL, out, progress);
   }
 
@@ -80,16 +83,6 @@ public final class SnapshotFile {
     }
     writer.finish();
     return header;
-  }
-
-  private static void requireFilled(RegistryHead head) throws IncompatibleException {
-    if (head.state() == RegistryState.IMPORTING) {
-      throw new IncompatibleException(
-          "the registry is not active but "
-              + head.state()
-              + (head.note().isEmpty() ? "" : " (" + head.note() + ")")
-              + ": save the active registry instead");
-    }
   }
 
   /**
