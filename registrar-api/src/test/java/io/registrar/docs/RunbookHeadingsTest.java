@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** The runbook has every section to which a message sends an operator. */
 class RunbookHeadingsTest {
-  /** Masters of 1.9.0 name these, and run beside a newer manual during an upgrade. */
-  private static final List<String> NAMED_BY_1_9_0 =
+  /** Its masters name these, and run beside a newer manual during an upgrade. */
+  private static final List<String> NAMED_BY_THE_LAST_RELEASE =
       List.of(
           "A cloned machine",
           "A lock that was taken",
@@ -50,7 +50,7 @@ class RunbookHeadingsTest {
 
   @Test
   void keepsThoseThatAReleaseNames() throws IOException {
-    assertThat(headings()).containsAll(NAMED_BY_1_9_0);
+    assertThat(headings()).containsAll(NAMED_BY_THE_LAST_RELEASE);
   }
 
   private static List<String> headings() throws IOException {

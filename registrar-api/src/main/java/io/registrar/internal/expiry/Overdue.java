@@ -15,8 +15,8 @@ public record Overdue(String kind, Why why, long records, Duration longest) {
    */
   public enum Why {
     NO_SECOND_CLOCK(
-        "there is no second clock, so only the time for which a master has led counts; wait, or"
-            + " confirm the time"),
+        "there is no second clock, so downtime with a reboot or a step of the clock does not"
+            + " count; wait, or confirm the time"),
     CLOCKS_DISAGREE("the leader's clock and the second one disagree; correct the wrong one"),
     STAMPS_IN_DOUBT("a clock that stamped records may have been behind, so they get more time"),
     GRACE("their type has a grace after each takeover, and after each stall of the leader"),
