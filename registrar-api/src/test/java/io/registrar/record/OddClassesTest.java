@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,10 @@ class OddClassesTest {
     private final Logger log = LoggerFactory.getLogger(Equipped.class);
     private final Object monitor = new Object();
     private final ReentrantLock lock = new ReentrantLock();
+  }
+
+  static final class Throttled extends Entity {
+    private final Semaphore permits = new Semaphore(3);
   }
 
   static final class Unwrapping extends Entity {
@@ -177,7 +182,8 @@ class OddClassesTest {
     assertThat(changes(Secret.class, new Secret(), new Secret())).isFalse();
     assertRefused(Secret.class, with(new Secret(), it -> it.word = "w"), "'word'", "transient");
     assertRefused(Filtering.class, with(new Filtering(), it -> it.tags.add("")), "'tags'");
-    assertRefused(Equipped.class, new Equipped(), "'lock'", "closed");
+    assertRefused(Throttled.class, new Throttled(), "'permits'", "closed");
+    assertThat(changes(Equipped.class, new Equipped(), new Equipped())).isFalse();
   }
 
   @Test
