@@ -65,7 +65,11 @@ final class ReadableNodes implements AutoCloseable {
       }
       long closed = closeTree(client(), root);
       if (closed > 0) {
-        LOG.info("{} nodes of {} were readable without a login, and are now closed", closed, root);
+        LOG.info(
+            "{} nodes of {} were readable without a login, and are now closed; a tool that reads"
+                + " them needs the login (zk_access=readable would have left them open)",
+            closed,
+            root);
       }
       return true;
     } catch (InterruptedException e) {
