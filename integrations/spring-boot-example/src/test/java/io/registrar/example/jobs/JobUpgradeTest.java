@@ -9,6 +9,7 @@ import io.registrar.fixture.checkout.Checkout;
 import io.registrar.fixture.checkout.ReleaseCheckout;
 import io.registrar.fixture.process.Ports;
 import io.registrar.fixture.sql.PostgresServer;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,7 @@ class JobUpgradeTest {
 
   @TempDir static Path built;
   private static Path oldJar;
+  private static Path oldNotes;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path home;
@@ -54,11 +57,21 @@ class JobUpgradeTest {
   @BeforeAll
   static void buildTheRelease() throws Exception {
     String module = "integrations/spring-boot-example";
-    oldJar =
+    Path release =
         ReleaseCheckout.built(
-                Checkout.ROOT, COMMIT, built, "-Pintegrations,unchecked", "-pl", module, "-am")
-            .resolve(module + "/target/registrar-spring-boot-example-" + OLD + "-app.jar");
+            Checkout.ROOT, COMMIT, built, "-Pintegrations,unchecked", "-pl", module, "-am");
+    oldJar = release.resolve(module + "/target/registrar-spring-boot-example-" + OLD + "-app.jar");
     assertThat(oldJar).exists();
+    compileNotesAgainst(release.resolve("registrar-api/target/registrar-api-" + OLD + ".jar"));
+  }
+
+  /** A class that was compiled against one release need not link with another. */
+  private static void compileNotesAgainst(Path api) {
+    String source = "src/test/java/" + ShortNotes.class.getName().replace('.', '/') + ".java";
+    String classPath = api + File.pathSeparator + System.getProperty("java.class.path");
+    oldNotes = built.resolve("notes");
+    String[] arguments = {"-proc:none", "-cp", classPath, "-d", oldNotes.toString(), source};
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
   }
 
   @Test
@@ -166,7 +179,7 @@ class JobUpgradeTest {
   private void launch(int instance, String release) {
     List<String> program = new ArrayList<>();
     if (release.equals(OLD)) {
-      program.add("-Dloader.path=" + Path.of("target/test-classes").toAbsolutePath());
+      program.add("-Dloader.path=" + oldNotes);
       program.addAll(List.of("-cp", oldJar.toAbsolutePath().toString()));
       program.add("org.springframework.boot.loader.launch.PropertiesLauncher");
     } else {
