@@ -90,6 +90,8 @@ public final class RuleCatalogue {
   private static Map<String, String> untested() {
     Map<String, String> reasons = new TreeMap<>();
     reasons.put("11 MembershipAdmin", "needs control over the storage's members");
+    reasons.put("11 Storage.membershipAdmin", "needs control over the storage's members");
+    reasons.put("6.1 Election.failIfReopeningIsDue", "needs an engine that has failed for good");
     reasons.put("11 without blocking", "needs an engine that hangs");
     reasons.put("2.2 and 5.4 documentation", "needs a reader of the backend's manual");
     reasons.put("4.3 a stalled snapshot", "needs an engine that hangs");
