@@ -158,9 +158,17 @@ class OneValueTest {
           .as("as a process's first put: %s", put)
           .isEqualTo(after.isPresent());
       if (after.isPresent() && hasOneSpelling(type, value.get())) {
-        assertThat(afterFailover.get() == loaded)
-            .as("unchanged: %s", put)
-            .isEqualTo(after.get() == records);
+        RecordKey key = type.keyOf(value.get());
+        assertThat(afterFailover.get().get(elsewhere, key.id()).map(GeneratedValues::describe))
+            .as("after a failover: %s", put)
+            .contains(describe(type.codec().decode(after.get().bytes(key).orElseThrow())));
+        String replaced = records.bytes(key).map(it -> new String(it, UTF_8)).orElse("nothing");
+        // Declared as Object, it reads as a BigDecimal, whose zero has no sign.
+        if (!replaced.contains("-0.0") || value.get() instanceof Flat) {
+          assertThat(afterFailover.get() == loaded)
+              .as("unchanged: %s over %s", put, replaced)
+              .isEqualTo(after.get() == records);
+        }
       }
       records = after.orElse(records);
     }
