@@ -163,8 +163,13 @@ class OneValueTest {
             .as("after a failover: %s", put)
             .contains(describe(type.codec().decode(after.get().bytes(key).orElseThrow())));
         String replaced = records.bytes(key).map(it -> new String(it, UTF_8)).orElse("nothing");
-        // Declared as Object, it reads as a BigDecimal, whose zero has no sign.
-        if (!replaced.contains("-0.0") || value.get() instanceof Flat) {
+        String stored = new String(after.get().bytes(key).orElseThrow(), UTF_8);
+        // A -0.0 that is declared as Object reads as a BigDecimal, whose zero has no sign.
+        boolean onlySignOfZero =
+            put.contains("BigDecimal 0.0")
+                && !replaced.equals(stored)
+                && replaced.replaceAll("-0\\.0\\b", "0.0").equals(stored);
+        if (!onlySignOfZero) {
           assertThat(afterFailover.get() == loaded)
               .as("unchanged: %s over %s", put, replaced)
               .isEqualTo(after.get() == records);
