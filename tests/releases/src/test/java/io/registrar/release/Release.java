@@ -37,7 +37,8 @@ public enum Release {
   V1_7_0("e711e7f"),
   V1_8_0("6732dc1"),
   V1_9_0("cd87239"),
-  V1_10_0("d7e5e62");
+  V1_10_0("d7e5e62"),
+  V2_0_0("06625b9");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
