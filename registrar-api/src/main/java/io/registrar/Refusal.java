@@ -10,7 +10,8 @@ import java.util.Objects;
 public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
 
-  // Outcome.Refused can get no further component, so these two are known by their messages.
+  // Outcome.Refused can get no further component, so these two are known by their messages. The
+  // second may go on to name a migration.
   static final String KEY_OF_ANOTHER_REQUEST =
       "this key was used for another request, or for this one in another form, and that has taken"
           + " effect; look at what it did, because under a new key this one would take effect too";
@@ -72,7 +73,7 @@ public final class Refusal extends Exception {
 
   static boolean keyWasUsed(Cause cause, String message) {
     return cause == Cause.CONFLICT
-        && (KEY_OF_ANOTHER_REQUEST.equals(message) || RESULT_OF_ANOTHER_TYPE.equals(message));
+        && (KEY_OF_ANOTHER_REQUEST.equals(message) || message.startsWith(RESULT_OF_ANOTHER_TYPE));
   }
 
   /** The message, which is never null here. */

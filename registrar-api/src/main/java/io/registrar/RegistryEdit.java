@@ -55,7 +55,8 @@ public interface RegistryEdit extends RegistryView<Refusal> {
   void remove(RecordType<?> type, String id) throws Refusal;
 
   /**
-   * Restores a record that was set aside as unreadable.
+   * Restores a record that was set aside as unreadable. If that was before a migration, the value
+   * is converted on its way back, and takes the place that its new id gives it.
    *
    * <p>If it is past its retention, or will be within a day, a copy stays set aside, unless this
    * operation goes on to remove the record or to put it with a stamp that lasts longer. The copy's
@@ -64,8 +65,8 @@ public interface RegistryEdit extends RegistryView<Refusal> {
    *
    * @param type the record's type, as the registrar was given it
    * @param id its id among those of the kind {@link SetAside#KIND}
-   * @throws Refusal if there is no such record, its original key is in use, or it is still
-   *     unreadable
+   * @throws Refusal if there is no such record, its key is in use, it is still unreadable, or the
+   *     migrations do not make one record of this type of it
    */
   <V> void takeBack(RecordType<V> type, String id) throws Refusal;
 

@@ -105,7 +105,9 @@ class RequestKeyTest {
                   stored,
                   own.at(),
                   60,
-                  named ? own.resultClass() : null));
+                  named ? own.resultClass() : null,
+                  null,
+                  null));
           return true;
         });
 
@@ -246,7 +248,7 @@ class RequestKeyTest {
                 assertThat(
                         Receipt.TYPE
                             .codec()
-                            .encode(new Receipt("a", "b", result, at, 1, null), null))
+                            .encode(new Receipt("a", "b", result, at, 1, null, null, null), null))
                     .asString(UTF_8)
                     .isEqualTo(
                         "{\"id\":\"a\",\"fingerprint\":\"b\",\"result\":\""
@@ -264,6 +266,6 @@ class RequestKeyTest {
 {"id":"819b17503d17943200552a26cdb5da0792a3edc6a52d6a4f747e800d5c4a3d95",\
 "fingerprint":"96a659d3804e3bbc86af03764bc3f1136a8b51c3efcaae729f1e37876f2c704a",\
 "result":"{\\"id\\":\\"c\\",\\"value\\":1}","at":"2030-01-01T00:00:00Z","keptSeconds":86400,\
-"resultClass":"io.registrar.RequestKeyTest$Count"}""");
+"resultClass":"io.registrar.RequestKeyTest$Count","migration":0,"kind":"count"}""");
   }
 }

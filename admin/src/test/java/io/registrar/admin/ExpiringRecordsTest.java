@@ -171,7 +171,9 @@ class ExpiringRecordsTest {
   void aReceiptIsRefusedByThePortAndLeavesACopyInAProgram() throws Exception {
     EmbeddedMaster master = lead(JOBS);
     byte[] value =
-        Receipt.TYPE.codec().encode(new Receipt("r", "f", "1", Instant.EPOCH, 1, null), null);
+        Receipt.TYPE
+            .codec()
+            .encode(new Receipt("r", "f", "1", Instant.EPOCH, 1, null, null, null), null);
     RecordKey aside = SetAside.keyOf(Receipt.TYPE.key("r"), value);
     String route = "/record/take-back?id=r&kind=" + Receipt.KIND;
     assertThat(master.send("POST", route, "").statusCode()).isEqualTo(403);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record MigrationMark(int done, int begun, List<String> kinds, String kind, String id) {
   public static final RecordKey KEY = new RecordKey("registrar-migration", "1");
-  static final RecordType<MigrationMark> TYPE =
+  public static final RecordType<MigrationMark> TYPE =
       RecordType.json(KEY.kind(), MigrationMark.class, mark -> KEY.id());
 
   /** With an index into {@link #kinds}, the kind of a result whose place is after the cursor. */

@@ -33,4 +33,9 @@ public final class SetAside {
     }
     return new RecordKey(KIND, name + digest);
   }
+
+  /** The kind that a value had, given its key in the quarantine. */
+  public static String kindOf(RecordKey aside) {
+    return aside.id().split("/", 2)[0];
+  }
 }

@@ -100,7 +100,7 @@ final class SimulatedClients {
     retentions.put(Receipt.TYPE.key(id), seconds * 1_000);
     return writer.submit(
         edit -> {
-          edit.put(Receipt.TYPE, new Receipt(id, "", "1", edit.now(), seconds, null));
+          edit.put(Receipt.TYPE, new Receipt(id, "", "1", edit.now(), seconds, null, null, null));
           return true;
         });
   }

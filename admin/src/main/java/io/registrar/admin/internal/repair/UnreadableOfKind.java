@@ -1,6 +1,7 @@
 package io.registrar.admin.internal.repair;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.registrar.record.Digest;
 import io.registrar.record.Records;
 import io.registrar.spi.Limits;
@@ -38,7 +39,10 @@ record UnreadableOfKind(int count, List<StoredRecord> first, Optional<String> ca
         all.stream().findFirst().flatMap(it -> forms.of(it.key()).obstacle(it.value())));
   }
 
-  /** A move changes up to three keys: the record's, its new one, and that of a spare copy. */
+  /**
+   * A move changes the record's key, its new one and that of a spare copy, and the stamps of those
+   * two. A stamp's value repeats the id, which JSON may escape.
+   */
   private static List<StoredRecord> fitting(List<StoredRecord> all, Limits limits) {
     List<StoredRecord> first = new ArrayList<>();
     long bytes = SPARE_BYTES;
@@ -46,11 +50,12 @@ record UnreadableOfKind(int count, List<StoredRecord> first, Optional<String> ca
     for (StoredRecord next : all) {
       int id = next.key().id().getBytes(StandardCharsets.UTF_8).length;
       idBytes += id + 1;
-      bytes += next.value().length + 3L * (next.key().kind().length() + id + 128);
+      int escaped = JsonStringEncoder.getInstance().quoteAsUTF8(next.key().id()).length;
+      bytes += next.value().length + escaped + 6L * (next.key().kind().length() + id + 128);
       boolean full =
           bytes > limits.maxBatchBytes()
               || idBytes > MAX_IDS_BYTES
-              || 3L * first.size() + SPARE_KEYS > limits.maxBatchKeys();
+              || 5L * first.size() + SPARE_KEYS > limits.maxBatchKeys();
       if (full && !first.isEmpty()) {
         break;
       }

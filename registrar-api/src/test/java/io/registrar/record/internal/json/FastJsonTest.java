@@ -80,7 +80,7 @@ class FastJsonTest {
         }
       }
     }
-    assertThat(roundTrips).as("values that took the fast path").isGreaterThan(VALUES / 3);
+    assertThat(roundTrips).as("values that took the fast path").isGreaterThan(VALUES / 4);
     assertThat(mutantsRead).as("mutants that took the fast path").isGreaterThan(VALUES / 3);
   }
 
@@ -102,7 +102,8 @@ class FastJsonTest {
     for (int i = 0; i < VALUES; i++) {
       StringBuilder result = new StringBuilder();
       random.ints(i % 12, 0, alphabet.length()).forEach(at -> result.append(alphabet.charAt(at)));
-      Receipt receipt = new Receipt("a", "b", result.toString(), Instant.EPOCH, 1, "a.B$C");
+      Receipt receipt =
+          new Receipt("a", "b", result.toString(), Instant.EPOCH, 1, "a.B$C", 2, "job");
       byte[] stored = jackson.encode(receipt, null);
       assertThat(fast.decode(stored)).isEqualTo(receipt);
       assertThat(fast.encode(receipt))

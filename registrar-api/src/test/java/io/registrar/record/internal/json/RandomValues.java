@@ -54,7 +54,7 @@ final class RandomValues {
     return switch (plain.getSimpleName()) {
       case "String" -> text();
       case "boolean" -> random.nextBoolean();
-      case "int" -> (int) number();
+      case "int", "Integer" -> (int) number();
       case "long", "Long" -> number();
       case "double", "Double" -> amount();
       case "Instant" ->
