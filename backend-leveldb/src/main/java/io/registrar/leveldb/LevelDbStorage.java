@@ -189,12 +189,12 @@ public final class LevelDbStorage implements Storage {
                 + directory
                 + ": timed out waiting for another write after "
                 + timeout
-                + "; nothing was written: try again, and check the disk");
+                + ", so this one was not begun; try again, and check the disk");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new UnavailableException(
-          "interrupted before the " + purpose + " in " + directory + "; nothing was written", e);
+          "interrupted before the " + purpose + " in " + directory + " began", e);
     }
   }
 

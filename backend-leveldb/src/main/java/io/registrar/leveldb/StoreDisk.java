@@ -57,7 +57,7 @@ final class StoreDisk {
               + needed
               + " "
               + purpose
-              + " safely; free disk space and try again. Nothing was written");
+              + " safely, so it has not begun to; free disk space and try again");
     }
   }
 }

@@ -40,9 +40,7 @@ class FullDiskTest {
     mountDisk(megabytes);
     Path ballast = directory.resolve("ballast");
     try (ChildJvm child = ChildPrograms.start("fill", directory, "10000")) {
-      assertThat(child.await("refused"))
-          .contains("free disk space")
-          .contains("Nothing was written");
+      assertThat(child.await("refused")).contains("free disk space").contains("it has not begun");
       int first = fullAfter(child);
       child.await("still reads");
       // Another program takes the rest.
