@@ -238,7 +238,8 @@ public interface LeaderElector extends AutoCloseable {
   /**
    * Hands over the lead, if this master leads and the storage has an election, and stands by.
    * Queued operations are committed and answered first. Other masters have ten seconds to take
-   * over. Does not block.
+   * over. One that would begin a migration waits longer, so this master then leads again. Does not
+   * block.
    */
   void handOver();
 
