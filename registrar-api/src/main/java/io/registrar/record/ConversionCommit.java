@@ -18,6 +18,31 @@ public final class ConversionCommit {
 
   ConversionCommit() {}
 
+  /** Where a record is kept once it is set aside. A parked one goes by the key of its place. */
+  public static RecordKey placeAside(Records stored, RecordKey key) {
+    RecordKey place =
+        MigrationMark.isParked(key.kind()) ? MigrationMark.in(stored).place(key) : key;
+    return SetAside.keyOf(place, stored.bytes(key).orElseThrow());
+  }
+
+  /** Sets a record aside, with its stamp. */
+  public static ConversionCommit settingAside(Records stored, RecordKey key) {
+    RecordKey aside = placeAside(stored, key);
+    ConversionCommit commit = new ConversionCommit();
+    commit.remove(key);
+    commit.put(RecordEntry.of(new StoredRecord(aside, stored.bytes(key).orElseThrow())));
+    // A parked record is converted, wherever the cursor is.
+    Records marked =
+        MigrationMark.isParked(key.kind())
+            ? stored.with(MigrationMark.TYPE, MigrationMark.in(stored).pastAll())
+            : stored;
+    RecordEntry stamp = KeptForm.stamped(marked, key, aside).find(KeptForm.keyOf(aside));
+    if (stamp != null) {
+      commit.put(stamp);
+    }
+    return commit;
+  }
+
   public Collection<RecordKey> keys() {
     return changes.keySet();
   }

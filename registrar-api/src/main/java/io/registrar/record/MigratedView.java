@@ -8,22 +8,30 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stored records as they will be after all migrations.
  *
+ * @param dispensable the keys of records that may be left out if they cannot be converted
+ * @param leftOut those of them that are
  * @param results what stands in the view for each stored record that is not there itself. It is
  *     handed on to the next view, so only the latest may be used, and by one thread at a time
  */
 record MigratedView(
     Conversion conversion,
+    ConversionLimits limits,
+    SortedSet<RecordKey> dispensable,
     Records stored,
     Records view,
+    List<RecordKey> leftOut,
     Map<RecordKey, List<RecordEntry>> results) {
-  static MigratedView ofNothing(Conversion conversion) {
+  static MigratedView ofNothing(
+      Conversion conversion, ConversionLimits limits, SortedSet<RecordKey> dispensable) {
     Records marked = Records.EMPTY.with(MigrationMark.TYPE, MigrationMark.at(conversion.newest));
-    return new MigratedView(conversion, Records.EMPTY, marked, new HashMap<>());
+    return new MigratedView(
+        conversion, limits, dispensable, Records.EMPTY, marked, List.of(), new HashMap<>());
   }
 
   /** What stands for a stored record. */
@@ -40,7 +48,7 @@ record MigratedView(
   MigratedView of(Records next) {
     MigrationMark now = MigrationMark.in(next);
     boolean continues = MigrationMark.in(stored).leadsTo(now);
-    return (continues ? this : ofNothing(conversion)).updated(next, now);
+    return (continues ? this : ofNothing(conversion, limits, dispensable)).updated(next, now);
   }
 
   private MigratedView updated(Records next, MigrationMark now) {
@@ -53,6 +61,7 @@ record MigratedView(
     }
     Map<RecordKey, List<RecordEntry>> made = new HashMap<>();
     List<RecordKey> failed = new ArrayList<>();
+    List<RecordKey> without = new ArrayList<>();
     DecodingFailure first = null;
     for (RecordKey key : changed) {
       RecordEntry entry = next.find(key);
@@ -63,8 +72,17 @@ record MigratedView(
           made.put(key, shown);
         }
       } catch (DecodingFailure e) {
-        failed.add(key);
-        first = first == null ? e : first;
+        if (dispensable.contains(key)) {
+          without.add(key);
+        } else {
+          failed.add(key);
+          first = first == null ? e : first;
+        }
+      } catch (DecodingError e) {
+        if (!dispensable.contains(key)) {
+          throw e;
+        }
+        without.add(key);
       }
     }
     if (first != null) {
@@ -72,7 +90,8 @@ record MigratedView(
     }
     changed.forEach(results::remove);
     results.putAll(made);
-    return new MigratedView(conversion, next, after, results);
+    without.forEach(key -> results.put(key, List.of()));
+    return new MigratedView(conversion, limits, dispensable, next, after, without, results);
   }
 
   private Set<RecordKey> changedIn(Records next, MigrationMark now) {
@@ -83,6 +102,9 @@ record MigratedView(
     for (String kind : now.kinds()) {
       was.ahead(next, kind).map(RecordEntry::key).takeWhile(now::hasPassed).forEach(changed::add);
     }
+    // These go last each time, so that they give way to any other record that needs their key.
+    dispensable.forEach(changed::remove);
+    changed.addAll(dispensable);
     changed.remove(MigrationMark.KEY);
     return changed;
   }
@@ -103,10 +125,13 @@ record MigratedView(
       return List.of();
     }
     RecordKey key = entry.key();
-    List<RecordEntry> fresh =
-        MigrationMark.isParked(key.kind())
-            ? conversion.of(entry.movedTo(mark.place(key)), mark.begun(), conversion.newest)
-            : conversion.of(entry, mark.hadBy(key), conversion.newest);
+    boolean parked = MigrationMark.isParked(key.kind());
+    RecordEntry former = parked ? entry.movedTo(mark.place(key)) : entry;
+    int had = parked ? mark.begun() : mark.hadBy(key);
+    List<RecordEntry> fresh = conversion.of(former, had, conversion.newest);
+    if (fresh.size() != 1 || fresh.get(0) != former) { // otherwise no migration concerns it
+      limits.check(key, fresh);
+    }
     return fresh.stream().map(this::orKnown).toList();
   }
 

@@ -95,6 +95,18 @@ public record TimeLedger(
         : without.with(Stored.TYPE, found.handedTo(next.get(), List.of(UNMEASURED)));
   }
 
+  /**
+   * Returns the records in which a term's ledger has the term's new name. A takeover of several
+   * commits hands the ledger on with the first, and says who leads with the last.
+   */
+  public static Records renamed(Records records, String from, String to) {
+    return in(records)
+        .filter(it -> it.term.equals(from))
+        .map(it -> new TimeLedger(to, it.stretches, it.ledMillis, it.ledBeforeMillis, it.origin))
+        .map(it -> records.without(KEY).with(Stored.TYPE, it))
+        .orElse(records);
+  }
+
   private TimeLedger handedTo(String next, List<Interval> between) {
     List<Interval> all = new ArrayList<>(stretches);
     all.addAll(between);
