@@ -1,8 +1,10 @@
 package io.registrar.internal;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
+import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -98,6 +100,13 @@ public final class DecodingFailure extends IllegalArgumentException {
     Object owner = step.getFrom();
     Class<?> type =
         owner instanceof Class<?> named ? named : owner == null ? Object.class : owner.getClass();
-    return type.isRecord() && step.getFieldName() != null ? step.getFieldName() : "*";
+    String name = step.getFieldName();
+    return type.isRecord() && name != null && !takesAnyName(type) ? name : "*";
+  }
+
+  private static boolean takesAnyName(Class<?> type) {
+    return Stream.<AnnotatedElement[]>of(type.getDeclaredFields(), type.getDeclaredMethods())
+        .flatMap(Stream::of)
+        .anyMatch(it -> it.isAnnotationPresent(JsonAnySetter.class));
   }
 }
