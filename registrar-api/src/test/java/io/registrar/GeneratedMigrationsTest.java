@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.junit.ThisRun;
 import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.recovery.RegistrarSetup;
+import io.registrar.internal.recovery.VerifyingReader;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Migration;
@@ -17,9 +19,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class GeneratedMigrationsTest {
   private static final int RECORDS = 40;
+  private static final int SHAPES = 11;
 
   /** So that a conversion takes several commits. */
   private static final String PADDING = "x".repeat(20_000);
@@ -47,7 +53,10 @@ class GeneratedMigrationsTest {
     }
   }
 
-  private record Step(String from, String to, UnaryOperator<Item> function) {}
+  /**
+   * @param to empty for a drop
+   */
+  private record Step(String from, String to, Function<Item, List<Item>> function) {}
 
   private final List<Migration> migrations = new ArrayList<>();
 
@@ -55,7 +64,7 @@ class GeneratedMigrationsTest {
   private final List<Map<String, List<Item>>> expected = new ArrayList<>();
 
   static IntStream seeds() {
-    return IntStream.range(0, ThisRun.cases(8));
+    return IntStream.range(0, ThisRun.cases(SHAPES));
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -69,7 +78,8 @@ class GeneratedMigrationsTest {
     }
     expected.add(first);
     for (int number = 1; number <= 3; number++) {
-      generate(number, random);
+      // So that the fewest seeds have each shape, on the first records.
+      generate(number, number == 1 ? seed % SHAPES : random.nextInt(SHAPES), random);
     }
     InMemoryStorage storage = new InMemoryStorage();
     try (Registrar old = Registrar.recover(storage, options(0))) {
@@ -86,6 +96,9 @@ class GeneratedMigrationsTest {
     }
 
     int known = 1 + random.nextInt(3);
+    // Unlike a fresh reader, a standby updates its view from one state to the next.
+    RegistrarSetup standby = options(3).setup();
+    assertShows(shownBy(standby, storage), 3);
     int cuts = 0;
     for (; header(storage).migrated().done() < 3; cuts++) {
       RegistrarOptions program = options(known);
@@ -94,6 +107,7 @@ class GeneratedMigrationsTest {
       for (int reader = known; reader <= 3; reader++) {
         assertShows(new RegistryReader(storage, options(reader)).read(), reader);
       }
+      assertShows(shownBy(standby, storage), 3);
       assertThatThrownBy(() -> Registrar.recover(storage, options(0)))
           .hasMessageContaining("knows no migration");
       // A later program may take over in the middle.
@@ -109,7 +123,7 @@ class GeneratedMigrationsTest {
     }
   }
 
-  private void generate(int number, Random random) {
+  private void generate(int number, int shape, Random random) {
     Map<String, List<Item>> before = expected.get(number - 1);
     List<String> used = List.copyOf(before.keySet());
     List<String> free = TYPES.keySet().stream().filter(it -> !used.contains(it)).toList();
@@ -117,28 +131,65 @@ class GeneratedMigrationsTest {
     String other = used.get((used.indexOf(one) + 1) % used.size());
     String fresh = free.get(random.nextInt(free.size()));
     int by = random.nextInt(1, RECORDS);
+    // These map different ids to different ids, however large.
+    IntUnaryOperator rotated = i -> i / RECORDS * RECORDS + (i + by) % RECORDS;
+    IntUnaryOperator mirrored = i -> i / RECORDS * RECORDS + RECORDS - 1 - i % RECORDS;
+    IntFunction<IntStream> upToThree = i -> IntStream.range(3 * i, 3 * i + (i + by) % 4);
     List<Step> steps =
-        switch (random.nextInt(5)) {
+        switch (used.size() > 1 ? shape : 2) { // a last kind is split, because some shapes need two
           case 0 -> List.of(step(one, fresh, i -> i));
-          case 1 -> List.of(step(one, one, i -> (i + by) % RECORDS));
-          case 2 -> List.of(step(one, one, i -> RECORDS - 1 - i), step(one, fresh, i -> i));
+          case 1 -> List.of(step(one, one, rotated));
+          case 2 -> List.of(step(one, one, mirrored), step(one, fresh, i -> i));
           case 3 -> List.of(step(one, one, i -> i ^ 1));
-          default -> List.of(step(one, other, i -> i), step(other, one, i -> (i + by) % RECORDS));
+          case 4 -> List.of(step(one, other, i -> i), step(other, one, rotated));
+          case 5 -> List.of(drop(one), step(other, other, rotated));
+          case 6 -> List.of(drop(one), step(other, one, mirrored));
+          case 7 -> List.of(each(one, one, upToThree));
+          case 8 -> List.of(each(one, fresh, upToThree));
+          case 9 -> List.of(each(one, other, upToThree), drop(other));
+          default ->
+              List.of(
+                  each(one, one, i -> IntStream.of(i).filter(it -> it % 3 == 0)),
+                  each(one, fresh, i -> IntStream.of(i).filter(it -> it % 3 == 1)));
         };
     Migration migration = Migration.of(number, "generated");
     Map<String, List<Item>> after = new TreeMap<>(before);
     steps.forEach(step -> after.remove(step.from));
     for (Step step : steps) {
-      migration = migration.convert(TYPES.get(step.from), TYPES.get(step.to), step.function);
-      after.put(step.to, before.get(step.from).stream().map(step.function).toList());
+      if (step.to.isEmpty()) {
+        migration = migration.drop(TYPES.get(step.from));
+      } else {
+        migration = migration.convertEach(TYPES.get(step.from), TYPES.get(step.to), step.function);
+        after.put(
+            step.to,
+            before.get(step.from).stream().map(step.function).flatMap(List::stream).toList());
+      }
     }
     migrations.add(migration);
     expected.add(after);
   }
 
-  private static Step step(String from, String to, UnaryOperator<Integer> id) {
+  private static Step drop(String kind) {
+    return new Step(kind, "", any -> List.of());
+  }
+
+  private static Step step(String from, String to, IntUnaryOperator id) {
+    return each(from, to, i -> IntStream.of(id.applyAsInt(i)));
+  }
+
+  private static Step each(String from, String to, IntFunction<IntStream> ids) {
     return new Step(
-        from, to, it -> new Item(id.apply(it.number), it.trail + it.number + to, it.padding));
+        from,
+        to,
+        it ->
+            ids.apply(it.number)
+                .mapToObj(id -> new Item(id, it.trail + it.number + to, it.padding))
+                .toList());
+  }
+
+  private static Registry shownBy(RegistrarSetup standby, Storage storage) throws Exception {
+    VerifyingReader reader = new VerifyingReader(storage, standby);
+    return standby.latest().shown(reader.read(Duration.ofMinutes(1), any -> Optional.empty()));
   }
 
   private void assertShows(Registry registry, int migrated) {

@@ -110,4 +110,23 @@ class PrivateTypeTest {
       assertThat(master.status("GET", "/snapshot?kind=key")).isEqualTo(403);
     }
   }
+
+  @Test
+  void soDoesADroppedTypeAndEachPartOfASplitOne() throws Exception {
+    RecordType<Note> dropped = RecordType.json("pin", Note.class, Note::id).asPrivate();
+    RecordType<Note> split = RecordType.json("key", Note.class, Note::id).asPrivate();
+    RecordType<Note> part = RecordType.json("part", Note.class, Note::id);
+    Migration migration =
+        Migration.of(1, "split")
+            .drop(dropped)
+            .drop(EmbeddedMaster.NOTES)
+            .convertEach(split, PLAIN, List::of)
+            .convertEach(split, part, any -> List.of());
+    try (EmbeddedMaster master = start(Map.of(), PLAIN, migration)) {
+      for (String kind : List.of("pin", "key", "token", "part")) {
+        assertThat(master.status("GET", "/snapshot?kind=" + kind)).as(kind).isEqualTo(403);
+      }
+      assertThat(master.status("GET", "/snapshot?kind=note")).isEqualTo(200);
+    }
+  }
 }
