@@ -11,6 +11,7 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderListener;
 import io.registrar.leader.RegistrarFlags;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.record.Migration;
 import io.registrar.record.RecordType;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,21 @@ class ElectorModuleTest {
       assertThat(dispatcher.leads.get(1, TimeUnit.MINUTES)).isSameAs(elector);
       assertThat(ElectorView.of(elector).placement().options().types()).contains(Job.TYPE);
       assertThat(elector.registrar().orElseThrow().master().version()).isEqualTo("7");
+    }
+  }
+
+  @Test
+  void migrationsOfTheSettingsAddUp() throws Exception {
+    Migration first = Migration.of(1, "first");
+    Migration second = Migration.of(2, "second");
+    ElectorModule module =
+        new ElectorModule(
+            RegistrarFlags.parse(new String[] {"--registry=in_memory"}),
+            builder -> builder.migrations(second).migrations(first).migrations(second));
+
+    try (LeaderElector elector = Guice.createInjector(module).getInstance(LeaderElector.class)) {
+      assertThat(ElectorView.of(elector).placement().options().migrations())
+          .containsExactly(first, second);
     }
   }
 }

@@ -18,7 +18,6 @@ import io.registrar.spring.internal.forward.ForwardingBeans;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -66,10 +65,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     ElectorBuilder builder =
         ElectorProperties.builder(given, context)
             .types(types.toArray(RecordType<?>[]::new))
-            .migrations(
-                migrations.stream()
-                    .sorted(Comparator.comparingInt(Migration::number))
-                    .toArray(Migration[]::new))
+            .migrations(migrations.toArray(Migration[]::new))
             .address(address)
             .listener(new ListenerList(() -> listeners));
     if (given.version().isEmpty()) { // Boot takes this one from the jar's manifest

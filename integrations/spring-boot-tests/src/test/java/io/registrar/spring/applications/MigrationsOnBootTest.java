@@ -2,11 +2,13 @@ package io.registrar.spring.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +49,14 @@ class MigrationsOnBootTest {
 
     @Bean
     Migration later() {
-      return Migration.of(2, "later").convert(SECOND, THIRD, it -> new Word(it.text + "c"));
+      return Migration.of(3, "later").convert(THIRD, THIRD, it -> new Word(it.text + "d"));
+    }
+
+    @Bean
+    Consumer<ElectorBuilder> ofALibrary(Migration later) {
+      Migration between =
+          Migration.of(2, "between").convert(SECOND, THIRD, it -> new Word(it.text + "c"));
+      return builder -> builder.migrations(later, between);
     }
 
     @Bean
@@ -59,7 +68,7 @@ class MigrationsOnBootTest {
   @TempDir private Path work;
 
   @Test
-  void beansMigrateInTheOrderOfTheirNumbers() throws Exception {
+  void beansAndCallsMigrateInTheOrderOfTheirNumbers() throws Exception {
     try (var before = start(Before.class)) {
       before
           .getBean(LeaderElector.class)
@@ -73,7 +82,7 @@ class MigrationsOnBootTest {
     }
     try (var after = start(After.class)) {
       assertThat(after.getBean(LeaderElector.class).awaitLead(LONG).registry().all(THIRD))
-          .containsExactly(new Word("abc"));
+          .containsExactly(new Word("abcd"));
     }
   }
 
