@@ -5,6 +5,7 @@ import io.registrar.fixture.checkout.ReleaseCheckout;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,10 +28,15 @@ record BuiltRelease(Path checkout) {
    * -Dregistrar.built.COMMIT} names a checkout.
    */
   static BuiltRelease last(Path directory) throws IOException, InterruptedException {
+    return of(Release.last(), directory);
+  }
+
+  /** As {@link #last}, for any release. */
+  static BuiltRelease of(Release release, Path directory) throws IOException, InterruptedException {
     return new BuiltRelease(
         ReleaseCheckout.built(
             Checkout.ROOT,
-            Release.last().commit(),
+            release.commit(),
             directory,
             "-Punchecked",
             "-pl",
@@ -40,6 +46,20 @@ record BuiltRelease(Path checkout) {
 
   /** The command that starts a program: its module, and its main class. */
   List<String> command(String module, String mainClass, List<String> arguments) {
+    return java(classPath(module), mainClass, arguments);
+  }
+
+  /** The command that starts a program of these tests on this version's libraries. */
+  List<String> command(Class<?> main, List<String> arguments) throws URISyntaxException {
+    List<String> classPath = classPath("reference-master");
+    classPath.add(
+        Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI()).toString());
+    List<String> command = java(classPath, main.getName(), arguments);
+    command.add(1, "-Dlogback.configurationFile=only-errors.xml");
+    return command;
+  }
+
+  private List<String> classPath(String module) {
     Path target = checkout.resolve("server").resolve(module).resolve("target");
     List<String> classPath = new ArrayList<>(List.of(target.resolve("lib") + "/*"));
     try (Stream<Path> jars = Files.list(target)) {
@@ -50,6 +70,11 @@ record BuiltRelease(Path checkout) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    return classPath;
+  }
+
+  private static List<String> java(
+      List<String> classPath, String mainClass, List<String> arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(

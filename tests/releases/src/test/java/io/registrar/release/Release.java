@@ -94,7 +94,12 @@ public enum Release {
 
   /** Unpacks a store, and returns where it is. */
   public Path unpack(String name, Path into) throws IOException {
-    try (ZipInputStream archive = new ZipInputStream(file(name + ".zip"))) {
+    return unzip(file(name + ".zip"), into);
+  }
+
+  /** Closes the stream. */
+  static Path unzip(InputStream zipped, Path into) throws IOException {
+    try (ZipInputStream archive = new ZipInputStream(zipped)) {
       for (ZipEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {
         Path path = into.resolve(entry.getName());
         Files.createDirectories(path.getParent());
