@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Generates migrations, cuts their conversion off after every commit, and compares what readers see
  * with a plain function's result. {@code -Dtest.cases=N} runs more seeds.
  */
+@Tag("slow")
 class GeneratedMigrationsTest {
   private static final int RECORDS = 40;
   private static final int SHAPES = 11;
