@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.admin.EmbeddedMaster.Note;
+import io.registrar.internal.expiry.Receipt;
 import io.registrar.internal.login.DrawnSecret;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.Migration;
@@ -51,7 +52,6 @@ class PrivateTypeTest {
               "GET /registry",
               "GET /watch",
               "POST /migrate",
-              "POST /put-back",
               "PUT /record" + record,
               "DELETE /record" + record,
               "POST /record/set-aside" + record,
@@ -63,6 +63,31 @@ class PrivateTypeTest {
         assertThat(answer.body()).contains("credentials", "backup_dir");
       }
       assertThat(master.get("/records?kind=token").body()).contains("\"t\"").doesNotContain(stored);
+    }
+  }
+
+  @Test
+  void withoutLoginsOnlyPublicKindsArePutBackOrConverted() throws Exception {
+    RecordType<Note> former = RecordType.json("key", Note.class, Note::id);
+    Migration renamed = Migration.of(1, "renamed").convert(former, TOKENS, it -> it);
+    try (EmbeddedMaster master = start(Map.of("allow_repairs", "true"), TOKENS, renamed)) {
+      String value =
+          Base64.getEncoder().encodeToString(former.codec().encode(new Note("t", ""), null));
+      for (String kind : List.of("token", "key", Receipt.KIND, "note")) {
+        for (String request :
+            List.of(
+                "/put-back {'kind':'KIND','migration':1,'records':[]}",
+                "/put-back/convert {'from':0,'to':1,'kinds':['KIND'],'records':[]}",
+                "/put-back/convert {'from':0,'to':1,'kinds':['note'],'records':"
+                    + "[{'kind':'KIND','id':'t','base64':'"
+                    + value
+                    + "'}]}")) {
+          String[] parts = request.replace("KIND", kind).replace('\'', '"').split(" ", 2);
+          assertThat(master.send("POST", parts[0], parts[1]).statusCode())
+              .as("%s of %s", request, kind)
+              .isEqualTo(kind.equals("note") ? 200 : 403);
+        }
+      }
     }
   }
 

@@ -13,6 +13,7 @@ import io.registrar.record.Records;
 import io.registrar.record.SetAside;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.internal.OptionNames;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,6 +64,10 @@ public record PrivateKinds(Set<String> kinds, AccessRules access, Supplier<Migra
   private static final Set<String> FILTERED =
       Set.of("GET /history", "GET /master", "GET /records", "GET /status", "GET /upgrade");
 
+  /** Routes whose kinds are in the body, and which pass them to {@link #admitKinds}. */
+  private static final Set<String> KINDS_IN_BODY =
+      Set.of("POST /put-back", "POST /put-back/convert");
+
   /** Kinds whose values may contain those of any other. */
   private static final Set<String> QUOTING =
       Set.of(SetAside.KIND, Receipt.KIND, AuditEntry.TYPE.kind(), AuditEntry.DECISION.kind());
@@ -84,6 +89,13 @@ public record PrivateKinds(Set<String> kinds, AccessRules access, Supplier<Migra
     if (ADMINISTRATION.contains(route)) {
       ctx.attribute(ADMINISTERS, true);
     } else if (!kinds.isEmpty() && reveals(ctx, route)) {
+      requireAdministrator(ctx);
+    }
+  }
+
+  /** Refuses a request that concerns a hidden kind, unless the caller may see its values. */
+  public void admitKinds(Context ctx, Collection<String> named) {
+    if (!kinds.isEmpty() && named.stream().anyMatch(kind -> includes(Optional.of(kind)))) {
       requireAdministrator(ctx);
     }
   }
@@ -133,7 +145,10 @@ public record PrivateKinds(Set<String> kinds, AccessRules access, Supplier<Migra
         yield !query.find("records").equals(Optional.of("false"))
             && includes(query.selection().kind());
       }
-      default -> !WITHOUT_VALUES.contains(route) && !FILTERED.contains(route);
+      default ->
+          !WITHOUT_VALUES.contains(route)
+              && !FILTERED.contains(route)
+              && !KINDS_IN_BODY.contains(route);
     };
   }
 

@@ -22,6 +22,8 @@ import java.util.Optional;
  */
 record ValueCheck(
     RecordKey key, Optional<RecordType<?>> type, Clock clock, boolean isUnconvertible) {
+  static final String PAST_RETENTION = "it is past its retention";
+
   /** Why a recovery would fail on these bytes; empty if it would not. */
   Optional<String> fault(byte[] value) {
     return type.flatMap(known -> fault(known, value));
@@ -101,7 +103,7 @@ record ValueCheck(
                       .filter(
                           at ->
                               Duration.between(at, clock.instant()).compareTo(it.retention()) >= 0))
-          .map(any -> "it is past its retention");
+          .map(any -> PAST_RETENTION);
     } catch (RuntimeException e) {
       return Optional.of(
           "the leader cannot read or write its value (" + DecodingFailure.causeOf(e) + ")");
