@@ -73,8 +73,8 @@ record BackupReader(RunningRegistry registry, @Nullable String admitted) {
     requireKinds(file, reader.describedAs().only(), sources);
     Map<RecordKey, byte[]> values = new TreeMap<>();
     Map<RecordKey, byte[]> former = new TreeMap<>();
-    Lineage lineage =
-        Lineage.read(
+    SnapshotLineage lineage =
+        SnapshotLineage.read(
             reader,
             it -> {
               if (sources.contains(it.key().kind())) {
@@ -139,16 +139,16 @@ record BackupReader(RunningRegistry registry, @Nullable String admitted) {
     }
   }
 
-  private boolean isInDoubt(Lineage backup, int number) {
+  private boolean isInDoubt(SnapshotLineage backup, int number) {
     Optional<String> seal = backup.sealOf(number);
     return seal.isPresent() && !seal.equals(registry.lineage().sealOf(number));
   }
 
   /** The program decides where it has the migration, because it knows the former descriptions. */
   private void requireSameMigrations(
-      Path file, Lineage backup, Map<Integer, LeaderMigrations.Known> program)
+      Path file, SnapshotLineage backup, Map<Integer, LeaderMigrations.Known> program)
       throws CannotRunException {
-    Lineage ours = registry.lineage();
+    SnapshotLineage ours = registry.lineage();
     for (int number = 1; number <= backup.migration(); number++) {
       LeaderMigrations.Known known = program.get(number);
       Set<String> seals =

@@ -15,14 +15,15 @@ import java.util.function.Predicate;
  *
  * @param tooLarge those that an undo could not send
  */
-record PresentRecords(Map<RecordKey, Digest> digests, Set<RecordKey> tooLarge, Lineage lineage) {
+record PresentRecords(
+    Map<RecordKey, Digest> digests, Set<RecordKey> tooLarge, SnapshotLineage lineage) {
   /** Closes the snapshot. */
   static PresentRecords of(Snapshot snapshot, Predicate<RecordKey> chosen) throws StorageException {
     Map<RecordKey, Digest> digests = new HashMap<>();
     Set<RecordKey> tooLarge = new HashSet<>();
     try (snapshot) {
-      Lineage lineage =
-          Lineage.read(
+      SnapshotLineage lineage =
+          SnapshotLineage.read(
               snapshot,
               it -> {
                 if (chosen.test(it.key())) {

@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Reads the registry that a put-back is to change. */
-record RunningRegistry(MasterClient master, PutBackSelection selection, Lineage lineage) {
+record RunningRegistry(MasterClient master, PutBackSelection selection, SnapshotLineage lineage) {
   private static final String NAME = "the registry";
 
   /** Asks only for the lineage, so that a refusal comes early, and uses up no file's name. */
@@ -23,7 +23,7 @@ record RunningRegistry(MasterClient master, PutBackSelection selection, Lineage 
       throws CannotRunException, InterruptedException, StorageException {
     try (Snapshot notes =
         SnapshotFile.open(NAME, master.download("/snapshot?kind=" + MigrationNote.KIND))) {
-      Lineage lineage = Lineage.read(notes, any -> {});
+      SnapshotLineage lineage = SnapshotLineage.read(notes, any -> {});
       HeaderMigration migrated = lineage.header().migrated();
       if (migrated.begun() > migrated.done()) {
         throw new CannotRunException(

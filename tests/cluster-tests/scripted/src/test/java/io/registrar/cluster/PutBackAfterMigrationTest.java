@@ -1,15 +1,21 @@
 package io.registrar.cluster;
 
 import static io.registrar.cluster.PutBackSite.kind;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.cluster.PutBackSite.Item;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -144,6 +150,21 @@ class PutBackAfterMigrationTest {
 
     assertThat(site.putBack(3, "~/monday --kind=word --dry_run"))
         .contains("needs migration 1", "restore the backup elsewhere");
+  }
+
+  @Test
+  void aBackupFromTheMiddleOfAConversionIsRefused() throws Exception {
+    site.deploy(List.of(WORDS, NOTES), SPLIT);
+    site.backUp("tuesday");
+    // The command goes by the first line, and so refuses before it gets to the checksum.
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(home.resolve("tuesday")));
+        OutputStream out = new GZIPOutputStream(Files.newOutputStream(home.resolve("midway")))) {
+      String lines = new String(in.readAllBytes(), UTF_8);
+      out.write(lines.replaceFirst("(done\\W+)1", "$10").getBytes(UTF_8));
+    }
+
+    assertThat(site.putBack(3, "~/midway --kind=word --dry_run"))
+        .contains("in the middle of migration 1", "restore the backup elsewhere");
   }
 
   @Test

@@ -12,13 +12,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Which registry a snapshot is of, and which migrations its records have had. */
-record Lineage(RegistryHeader header, Map<Integer, MigrationNote> notes) {
+record SnapshotLineage(RegistryHeader header, Map<Integer, MigrationNote> notes) {
   /**
    * Reads to the end, which verifies a file.
    *
    * @param each gets every record
    */
-  static Lineage read(Snapshot snapshot, Consumer<StoredRecord> each) throws StorageException {
+  static SnapshotLineage read(Snapshot snapshot, Consumer<StoredRecord> each)
+      throws StorageException {
     RegistryHeader header = RegistryHeader.of(snapshot.header());
     header.requireKnownLevel();
     Map<Integer, MigrationNote> notes = new HashMap<>();
@@ -29,7 +30,7 @@ record Lineage(RegistryHeader header, Map<Integer, MigrationNote> notes) {
       }
       each.accept(next.get());
     }
-    return new Lineage(header, notes);
+    return new SnapshotLineage(header, notes);
   }
 
   private static MigrationNote noteOf(StoredRecord stored) throws DamagedException {
