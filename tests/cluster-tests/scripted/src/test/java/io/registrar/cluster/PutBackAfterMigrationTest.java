@@ -21,9 +21,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A backup's value is stored in today's form, or not at all. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT) // a master holds back before it converts
 class PutBackAfterMigrationTest {
   private static final RecordType<Item> LISTS = kind("list");
   private static final RecordType<Item> WORDS = kind("word");

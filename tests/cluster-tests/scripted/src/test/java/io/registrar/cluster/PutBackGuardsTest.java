@@ -18,9 +18,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What a put-back leaves alone: what it could not undo, what is unrelated, and what is private. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT) // a master holds back before it converts
 class PutBackGuardsTest {
   private static final RecordType<Item> NOTES = kind("note");
   private static final RecordType<Item> JOBS = kind("job");
