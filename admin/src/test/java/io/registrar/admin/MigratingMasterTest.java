@@ -76,6 +76,16 @@ class MigratingMasterTest {
             .until(() -> outdated.elector.health().explanation().contains("migration 1"));
         assertThat(read(outdated, "vault")).isEqualTo(403);
       }
+      var branch =
+          EmbeddedMaster.on(memory, work.resolve("branch"))
+              .types(EmbeddedMaster.SECRETS)
+              .migrations(Migration.of(1, "other"));
+      try (EmbeddedMaster other = new EmbeddedMaster(branch.start(), hiding("secret"))) {
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> other.elector.health().explanation().contains("another migration 1"));
+        assertThat(read(other, "vault")).isEqualTo(403);
+      }
     }
   }
 

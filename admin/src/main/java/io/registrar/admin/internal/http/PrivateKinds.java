@@ -100,9 +100,9 @@ public record PrivateKinds(Set<String> kinds, AccessRules access, Supplier<Migra
     }
   }
 
-  /** After a migration that this master lacks, any kind may hold what was private. */
+  /** If this master's migrations are not the registry's, any kind may hold what was private. */
   public void admitStored(Context ctx, RegistryHeader stored) {
-    if (!kinds.isEmpty() && !migrator.get().knows(stored.migrated().begun())) {
+    if (!kinds.isEmpty() && stored.migrated().misfit(migrator.get().migrations()).isPresent()) {
       requireAdministrator(ctx);
     }
   }
