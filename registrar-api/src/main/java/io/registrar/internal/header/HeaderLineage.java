@@ -18,7 +18,7 @@ public record HeaderLineage(RegistryHeader header) implements Lineage {
 
   @Override
   public boolean undoes(String registry, long version) {
-    RegistryOrigin origin = header.origin();
+    RegistryOrigin origin = header.source();
     if (origin != null && origin.registry().equals(registry)) {
       // The source of a move commits once more after its last copy, and changes no record then.
       return origin.role() != RegistryOrigin.Role.MOVED && version > origin.version();

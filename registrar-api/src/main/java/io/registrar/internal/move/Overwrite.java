@@ -3,6 +3,7 @@ package io.registrar.internal.move;
 import io.registrar.RegistryImport;
 import io.registrar.RegistryLoss;
 import io.registrar.RegistryState;
+import io.registrar.internal.edit.Tokens;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Empties a storage for an import that replaces its registry. The first deletion commits together
@@ -30,6 +32,62 @@ public record Overwrite(Storage target, String registry, Duration timeout) {
   /** Within every storage's limits, even with the longest ids. */
   private static final int DELETED_AT_ONCE = 500;
 
+  /** The header's takeovers and the name of a loss have 18 digits for a version. */
+  private static final long LAST_VERSION = 999_999_999_999_999_999L;
+
+  /** The gap that a restore skips, and as many commits after it. */
+  private static final long ROOM = 2 * RegistryImport.AHEAD;
+
+  /**
+   * Refuses a restore that would use up the fencing tokens. A registry that has none left may have
+   * a program that takes none, so it only needs versions.
+   *
+   * @param backup the position of the backup's tokens
+   */
+  public static void requireRoom(RegistryLoss loss, long backup) throws IncompatibleException {
+    boolean hasTokens = loss.version() <= Tokens.LAST_POSITION;
+    long most = (hasTokens ? Tokens.LAST_POSITION : LAST_VERSION) - ROOM;
+    // A position that has overflowed is negative.
+    if (Math.min(loss.version(), backup) < 0 || Math.max(loss.version(), backup) > most) {
+      throw new IncompatibleException(
+          "the version of registry "
+              + loss.registry()
+              + " or of the backup is so high that a restore in place would leave no "
+              + (hasTokens ? "fencing tokens" : "versions")
+              + "; nothing was changed. Use 'registrar put-back', or restore an early backup into"
+              + " an empty registry, with new work directories. Tokens then go back to that"
+              + " backup's, so reset whatever checks them");
+    }
+  }
+
+  /** Only the restore in place that began it knows what is left to delete, and what was lost. */
+  public static void requireNoneCutOff(Snapshot found) throws IncompatibleException {
+    if (!found.header().isEmpty()) {
+      requireNoneCutOff(RegistryHeader.of(found.header()));
+    }
+  }
+
+  private static void requireNoneCutOff(RegistryHeader there) throws IncompatibleException {
+    Optional<String> former = beingReplaced(there);
+    if (former.isPresent()) {
+      throw new IncompatibleException(
+          "the target holds a restore in place that was cut off; to complete it, give --overwrite="
+              + former.get()
+              + " and --save=FILE");
+    }
+  }
+
+  /**
+   * The id of the registry that an unfinished restore in place replaces. Any other import accepts a
+   * loss only with its last commit.
+   */
+  public static Optional<String> beingReplaced(RegistryHeader there) {
+    return there
+        .latestLoss()
+        .filter(loss -> there.state() == RegistryState.IMPORTING)
+        .map(RegistryLoss::registry);
+  }
+
   /** What is lost as things stand. Fences nobody. */
   public RegistryLoss loss() throws StorageException {
     try (Snapshot found = target.read(timeout)) {
@@ -39,6 +97,9 @@ public record Overwrite(Storage target, String registry, Duration timeout) {
 
   private RegistryLoss lossIn(Snapshot found) throws IncompatibleException {
     RegistryHeader there = RegistryHeader.of(found.header());
+    if (!beingReplaced(there).equals(Optional.of(registry))) {
+      requireNoneCutOff(there);
+    }
     if (!there.registry().equals(registry)) {
       return there.lossOf(registry).orElseThrow(() -> another(there));
     }
