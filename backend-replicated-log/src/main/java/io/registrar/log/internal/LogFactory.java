@@ -8,6 +8,7 @@ import io.registrar.log.internal.port.OfflineLog;
 import io.registrar.log.internal.port.StateMachine;
 import io.registrar.log.internal.runtime.FoundingPermission;
 import io.registrar.log.internal.runtime.LogFiles;
+import io.registrar.log.internal.runtime.RememberedVoters;
 import io.registrar.log.internal.runtime.RunningMember;
 import io.registrar.log.internal.runtime.UnusedLog;
 import io.registrar.log.internal.transport.SocketLogClient;
@@ -46,6 +47,11 @@ public final class LogFactory {
    */
   public static LogClient openClient(Security security) throws IOException {
     return SocketLogClient.open(security);
+  }
+
+  /** How many voters this member's log had when it last ran; 0 if that is not known. */
+  public static int rememberedVoters(LogOptions options) throws IOException {
+    return RememberedVoters.count(options);
   }
 
   /** Renames a stopped member's log if it has one member and no commit, so that it can join. */

@@ -89,6 +89,27 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
               options.members().size(),
               MemberAddress.write(options.listen().orElseThrow())));
     }
+    int voters = rememberedVoters(options);
+    if (voters > 1) {
+      throw new IncompatibleException(
+          "a registry is moved or restored into a log of one member, but the log in "
+              + options.directory()
+              + " has "
+              + voters
+              + ". To undo changes while its masters run, use 'registrar put-back'. Only to give up"
+              + " that log and its records: stop all its masters, move aside that directory and "
+              + options.memory()
+              + " on each, and run this again. See \"Replace a lost registry\" in the manual");
+    }
+  }
+
+  private static int rememberedVoters(LogOptions options) {
+    try {
+      return LogFactory.rememberedVoters(options);
+    } catch (IOException e) {
+      LOG.debug("the ensemble file cannot be read; opening the log says what is wrong", e);
+      return 0;
+    }
   }
 
   /** Does not wait for the other members. A log of one is ready on return, or refused. */
