@@ -131,13 +131,13 @@ public final class RegistryMove {
     if (perform(last, registrar) instanceof Outcome.Refused<Integer> refused) {
       throw new IncompatibleException(refused.reason());
     }
+    registrar.terminated().join(); // so callers see the move as the reason, not a close
     Optional<Duration> held = last.held();
     if (held.isEmpty()) {
       throw new IncompatibleException(
           "the source has committed the move, but the target could not be activated: run"
               + " the move again to finish it");
     }
-    registrar.terminated().join(); // so callers see the move as the reason, not a close
     registrar.close();
     return new Moved(filled.id(), registrar.registry().size(), held.get());
   }

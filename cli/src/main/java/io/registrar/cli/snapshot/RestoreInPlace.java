@@ -7,6 +7,8 @@ import io.registrar.RegistryState;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.internal.Causes;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.move.Overwrite;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.snapshot.SnapshotHeader;
 import io.registrar.spi.FencedException;
@@ -18,24 +20,24 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The part of {@code snapshot restore --overwrite} that keeps the former registry.
  *
  * @param registry the id of the one to replace
  */
-record RestoreInPlace(String registry, Path save, PrintWriter out, Progress progress) {
+record RestoreInPlace(
+    String registry, Path save, PrintWriter out, Progress progress, RestoreReport report) {
   RegistryImport.Imported run(RegistryImport restore, Storage target)
       throws StorageException, CannotRunException {
-    if (target.membershipAdmin().filter(log -> log.members().size() > 1).isPresent()) {
-      throw new CannotRunException(
-          "a log of several members cannot be overwritten; see 'Replace a lost registry' in the manual",
-          null);
-    }
     try {
       try (Snapshot now = target.read(RegistryLocation.TIMEOUT)) {
-        if (RegistryHead.of(now).registry().equals(registry)) {
+        RegistryHeader there = RegistryHeader.of(now.header());
+        if (there.registry().equals(registry)) {
           isSaved(now); // before a leader is fenced
+        } else if (Overwrite.beingReplaced(there).equals(Optional.of(registry))) {
+          report.deletes("the first run's --save");
         }
       }
       return restore.overwrite(registry, this::keep);
@@ -44,7 +46,8 @@ record RestoreInPlace(String registry, Path save, PrintWriter out, Progress prog
           "a master has taken over meanwhile; stop the masters, and repeat the command. If it then"
               + " refuses "
               + save
-              + ", the registry is unchanged, and --save needs a new name",
+              + ", the registry is unchanged, and --save needs a new name"
+              + report.afterFailure(),
           e);
     } catch (IOException e) {
       throw new CannotRunException(Causes.message(e) + "; nothing was changed", e);
@@ -58,6 +61,7 @@ record RestoreInPlace(String registry, Path save, PrintWriter out, Progress prog
     SnapshotHeader saved = SnapshotFile.verify(save, Progress.NONE);
     out.println("saved " + SnapshotTable.sentence(saved) + " to " + save);
     out.flush();
+    report.deletes(save.toString());
   }
 
   /** A file from an interrupted run is kept. No other file is ever replaced. */

@@ -60,6 +60,7 @@ public final class ImportWriter {
     if (!written.equals(new CountAndDigest(startHeader.records(), startHeader.digest()))) {
       throw sourceMismatch();
     }
+    progress.reached(written.records(), all);
     for (Optional<StoredRecord> next = records.next(); next.isPresent(); next = records.next()) {
       StoredRecord record = next.get();
       if (batch.size() >= usual.keys() || batchBytes + record.countedBytes() > usual.bytes()) {
