@@ -49,7 +49,7 @@ class WholeLifeTest {
       new Life(world).live(STEPS);
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
-          "-Dtest.seed=%d -Dtest.cases=1 fails: %s%nThe steps, latest first:%n%s"
+          "-Dtest.seed=%s -Dtest.cases=1 fails: %s%nThe steps, latest first:%n%s"
               .formatted(seed, e, world.lastSteps()),
           e);
     }
