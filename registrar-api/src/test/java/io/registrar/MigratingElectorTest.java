@@ -146,7 +146,7 @@ class MigratingElectorTest {
             .start()) {
       try {
         await().atMost(LONG).until(() -> gate.reached.getCount() == 0);
-        assertThat(next.warnings()).anyMatch(it -> it.startsWith("migration 1 is running"));
+        assertThat(next.warnings()).anyMatch(it -> it.startsWith("migration 1 is being prepared"));
       } finally {
         gate.open.countDown();
       }
