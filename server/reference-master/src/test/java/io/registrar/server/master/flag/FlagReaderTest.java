@@ -56,8 +56,11 @@ class FlagReaderTest {
         .isInstanceOf(UsageException.class)
         .hasMessageContainingAll(
             "authenticate_agents=false\n",
-            "authenticate_http_readonly=true\n",
-            "authenticate_http_readwrite=true\n");
+            "authenticate_http_readonly=true|false\n",
+            "authenticate_http_readwrite=true|false\n");
+    assertThatThrownBy(() -> read("--registry=in_memory", flag, "--authenticate_agents=true|false"))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContainingAll("authenticate_agents", "'true|false'");
   }
 
   @Test
