@@ -62,6 +62,8 @@ class RequestSourceTest {
     "Origin: http://master:5051, 403",
     "Origin: http://master:50501, 403",
     "Origin: http://localhost:5050, 403",
+    "Origin: http://app.localhost:5050, 403",
+    "Origin: http://app.localhost:5050|Sec-Fetch-Site: same-site, 403",
     "Origin: https://ops.example.other.example, 403",
     "Origin: https://devops.example, 403",
     "Origin: http://master:5050|Sec-Fetch-Site: cross-site, 403"

@@ -31,6 +31,11 @@ class DnsRebindingTest {
     "OPS.example:443,200,421",
     "M1.example:5050,421,200",
     "localhost:5050,200,200",
+    "localhost.:5050,200,200",
+    "Registrar.localhost,200,200",
+    "a.b.localhost.,200,200",
+    "notlocalhost,421,421",
+    "localhost.evil.example,421,421",
     "127.0.0.1:5050,200,200",
     "[::1]:5050,200,200",
   })
