@@ -3,6 +3,7 @@ package io.registrar.server.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.fixture.net.Requests;
 import io.registrar.internal.Role;
 import io.registrar.memory.InMemoryStorage;
@@ -91,6 +92,31 @@ class MembersTest {
   }
 
   @Test
+  void onlyAChangeEntersTheHistory() throws Exception {
+    try (RunningMaster master = RunningMaster.start(WITH_MEMBERS, "--registry=members")) {
+      assertThat(master.put("/members/1/address", "{\"address\":\"h1:1\"}").status())
+          .isEqualTo(200);
+      for (int id : List.of(1, 2, 3)) {
+        assertThat(lines(master, "POST", "/members/" + id + "/promote")).contains("done");
+      }
+      for (int id : List.of(7, 2, 1, 3)) {
+        assertThat(lines(master, "DELETE", "/members/" + id)).contains("done");
+      }
+
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(
+              () -> {
+                JsonNode history = master.get("/history?kind=member").json();
+                assertThat(history.findParents("action"))
+                    .map(it -> it.get("action").asText() + " " + it.at("/subjects/0").asText())
+                    .containsExactlyInAnyOrder(
+                        "member promoted 2", "member removed 1", "member removed 3");
+              });
+    }
+  }
+
+  @Test
   void storageWithoutMembersIsReported() throws Exception {
     try (RunningMaster master = RunningMaster.inMemory()) {
       RunningMaster.Response list = master.get("/members");
@@ -164,7 +190,7 @@ class MembersTest {
 
     @Override
     public String moveMember(int id, String address, Duration timeout) throws StorageException {
-      if (id != 3) {
+      if (id == 2) {
         throw new UnavailableException("member " + id + " is where it was");
       }
       return "--at=" + address;
@@ -189,7 +215,9 @@ class MembersTest {
     @Override
     public void removeMember(int id, Duration timeout, Consumer<String> progress)
         throws StorageException {
-      throw new UnavailableException("not within " + timeout);
+      if (timeout.toSeconds() == 1) {
+        throw new UnavailableException("not within " + timeout);
+      }
     }
   }
 }
