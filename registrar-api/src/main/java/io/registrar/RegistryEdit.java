@@ -47,7 +47,8 @@ public interface RegistryEdit extends RegistryView<Refusal> {
    * Inserts or replaces a record. Does nothing if the existing record has the same bytes.
    *
    * @throws Refusal as {@code INVALID} if readers would not get all of the value, if the type that
-   *     is registered for its kind could not read it, or if it should expire but would not
+   *     is registered for its kind could not read it, or if it should expire or be private but
+   *     would not
    */
   <V> void put(RecordType<V> type, V value) throws Refusal;
 

@@ -9,6 +9,7 @@ import io.registrar.internal.login.DrawnSecret;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;
+import io.registrar.testing.TestRegistrar;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,23 @@ class PrivateTypeTest {
     master.put(type, "t", VALUE);
     master.put(EmbeddedMaster.NOTES, "n", "open");
     return master;
+  }
+
+  @Test
+  void itIsNotStoredWhereAPortWouldNotKnowThatItIsPrivate() {
+    RecordType<Note> hidden = PLAIN.asPrivate();
+    for (RecordType<Note> registered : List.of(EmbeddedMaster.NOTES, PLAIN)) {
+      try (TestRegistrar registry = TestRegistrar.of(registered)) {
+        var refused =
+            registry.refuse(
+                edit -> {
+                  edit.put(hidden, new Note("t", VALUE));
+                  return true;
+                });
+
+        assertThat(refused.reason()).contains("token", "types(...)").doesNotContain(VALUE);
+      }
+    }
   }
 
   @Test
