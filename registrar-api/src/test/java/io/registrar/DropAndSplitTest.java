@@ -122,7 +122,7 @@ class DropAndSplitTest {
             it -> calls.incrementAndGet() % 2 == 1 ? List.of() : List.of(member), "another result"),
         fault(
             it -> IntStream.range(0, 5_000).mapToObj(i -> new Member(it.id + i, it.seen)).toList(),
-            "too large"));
+            "at most 2,000"));
   }
 
   private static Object[] fault(Function<Team, List<Member>> function, String cause) {

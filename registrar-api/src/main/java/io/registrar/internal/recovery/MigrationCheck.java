@@ -36,6 +36,9 @@ public final class MigrationCheck {
   }
 
   public void requireFit(RegistryHeader header, Records records) throws UnfitRegistryException {
+    if (known.isEmpty()) { // the notes' type would set Jackson up, which slows a start
+      return;
+    }
     Optional<String> misfit = MigrationNote.misfit(records, known);
     found = misfit.map(why -> new Misfit(header.registry(), header.migrated(), why));
     refuse(misfit);
