@@ -42,6 +42,13 @@ class StarterApplicationsTest {
 
     assertThat(objection.isPresent()).isEqualTo(refused);
     objection.ifPresent(
-        words -> assertThat(words).contains("'billing'", "'orders'", "registrar.name", "empty"));
+        words ->
+            assertThat(words)
+                .contains(
+                    "'billing'",
+                    "'orders'",
+                    "registrar.name",
+                    "new work directory",
+                    "set registrar.application to 'orders'"));
   }
 }

@@ -24,12 +24,18 @@ public record SoleApplication(String name) {
                     + name
                     + "', but its registry was last led by '"
                     + other
-                    + "'. Give this one a registry of its own: registrar.name in Spring Boot, or"
-                    + " else ElectorBuilder.name. A new name starts empty; 'registrar snapshot save'"
-                    + " and 'restore' take records along. If both are one application, as after a"
-                    + " renaming, set registrar.application to '"
-                    + other
-                    + "'");
+                    + "'. "
+                    + adviceBeside(other));
+  }
+
+  /** What to do for an application that has met this other one in its registry. */
+  public static String adviceBeside(String other) {
+    return "Give this one a registry of its own: registrar.name in Spring Boot, or else"
+        + " ElectorBuilder.name. A new name starts empty, so give it a new work directory too;"
+        + " 'registrar snapshot save' and 'restore' take records along. If both are one"
+        + " application, as after a renaming, set registrar.application to '"
+        + other
+        + "'";
   }
 
   /** The application of the master that has led last, if it named one. */

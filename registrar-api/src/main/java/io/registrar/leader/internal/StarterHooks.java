@@ -1,5 +1,8 @@
 package io.registrar.leader.internal;
 
+import io.registrar.internal.recovery.SoleApplication;
+import io.registrar.internal.witness.OtherWitnesses;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 
 /**
@@ -16,6 +19,25 @@ public interface StarterHooks {
     throw new IllegalArgumentException(
         "this needs the elector that ElectorBuilder.start has given, and not a "
             + elector.getClass().getName());
+  }
+
+  /**
+   * Has the elector create no registry beside another one's witness, unless later code gives the
+   * builder another name or witness.
+   */
+  static void namedBySetting(ElectorBuilder builder, String name) {
+    builder.options(
+        options ->
+            options
+                .build()
+                .witness()
+                .filter(witness -> witness.file().endsWith(name + ".witness"))
+                .ifPresent(OtherWitnesses::noteNamedBySetting));
+  }
+
+  /** What to do for an application whose registry this other one leads. */
+  static String adviceBeside(String otherApplication) {
+    return SoleApplication.adviceBeside(otherApplication);
   }
 
   /**

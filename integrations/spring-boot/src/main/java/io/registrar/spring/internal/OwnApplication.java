@@ -1,6 +1,7 @@
 package io.registrar.spring.internal;
 
 import io.registrar.leader.ElectorBuilder;
+import io.registrar.leader.internal.StarterHooks;
 import io.registrar.spi.Candidate;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,8 +52,8 @@ public record OwnApplication(String name, boolean sharesByDefault) {
                     + name
                     + "', but the leader of its registry belongs to '"
                     + other
-                    + "'. Give each application a registrar.name of its own. A new name is an empty"
-                    + " registry; 'registrar snapshot save' and 'restore' take records along. To share"
-                    + " the registry on purpose, or after a renaming, set registrar.name=registry.");
+                    + "'. "
+                    + StarterHooks.adviceBeside(other)
+                    + ".");
   }
 }

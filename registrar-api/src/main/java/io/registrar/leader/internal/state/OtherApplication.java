@@ -97,7 +97,7 @@ public final class OtherApplication {
         + other
         + "', so the two act as one cluster. To separate them, give one a registry of its own:"
         + " registrar.name in Spring Boot, or else ElectorBuilder.name. A new name is an empty"
-        + " registry; 'registrar snapshot save' and 'restore' take records along. If they share it"
-        + " on purpose, give both the same registrar.application";
+        + " registry, so give it a new work directory too; 'registrar snapshot save' and 'restore'"
+        + " take records along. If they share it on purpose, give both the same registrar.application";
   }
 }
