@@ -32,7 +32,7 @@ class CheckoutScriptsTest {
     target = root.resolve("server/reference-master/target");
     Path scripts = Checkout.file("bin").toRealPath();
     Files.createDirectories(root.resolve("bin/lib"));
-    for (String script : new String[] {"reference-master", "lib/launch.sh"}) {
+    for (String script : new String[] {"reference-master", "benchmark", "lib/launch.sh"}) {
       Files.copy(scripts.resolve(script), root.resolve("bin").resolve(script));
     }
     Files.writeString(
@@ -111,6 +111,13 @@ class CheckoutScriptsTest {
     Files.setLastModifiedTime(make(jar("0.2.0")), FileTime.from(Instant.EPOCH));
     make(target.resolve("lib/registrar-api-0.2.0.jar"));
     assertThat(start().err()).isEmpty();
+  }
+
+  @Test
+  void theBenchmarkSendsWarningsOfJavaToStandardErrorToo() throws Exception {
+    make(root.resolve("benchmarks/target/classpath"));
+    ProcessResult ran = ProcessResult.of(environment, root.resolve("bin/benchmark").toString());
+    assertThat(ran.lines()).startsWith("-Xlog:all=off:stdout", "-Xlog:all=warning:stderr");
   }
 
   @Test
