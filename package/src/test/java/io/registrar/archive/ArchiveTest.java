@@ -145,7 +145,7 @@ class ArchiveTest {
         ProcessResult.of(user, root.resolve("bin/agent-fleet").toString(), "--check");
     assertThat(ran.status()).isZero();
     assertThat(ran.err()).isEmpty();
-    assertThat(ran.lines()).endsWith("--check").doesNotContain("-Xlog:cds*=off");
+    assertThat(ran.lines()).endsWith("--check").doesNotContain("-Xlog:cds*=off:stderr");
   }
 
   @ParameterizedTest
@@ -158,6 +158,17 @@ class ArchiveTest {
         ProcessResult.of(user, root.resolve("bin").resolve(program).toString(), "--version");
     String version = root.getFileName().toString().replace("registrar-", "");
     assertThat(ran).isEqualTo(new ProcessResult(0, program + " " + version + "\n", ""));
+  }
+
+  @Test
+  void theUnitWaitsForTheVolumeOfTheWorkDirectory() throws IOException {
+    Properties flags = new Properties();
+    flags.load(
+        new StringReader(Files.readString(root.resolve("share/flags/reference-master.flags"))));
+    String behindTheLink = flags.getProperty("work_dir").replace("/var/lib/", "/var/lib/private/");
+    assertThat(Files.readAllLines(root.resolve("share/systemd/reference-master.service")))
+        .containsSubsequence(
+            "[Unit]", "RequiresMountsFor=" + behindTheLink, "[Service]", "DynamicUser=yes");
   }
 
   @Test
