@@ -278,7 +278,12 @@ public interface LeaderElector extends AutoCloseable {
    * Waits until this elector has ended, closes it, and logs why. A shutdown of the JVM, as at
    * SIGTERM, ends it gracefully meanwhile.
    *
-   * @return the status for {@link System#exit}: 0 if the end was asked for, and otherwise 1
+   * <p>After SIGTERM, the JVM exits with 143 whatever this returns, as soon as its shutdown hooks
+   * have ended. So drain your own server in a hook of your own, and keep the term for a running
+   * write with {@link #holdLead}.
+   *
+   * @return the status for {@link System#exit}: 0 after {@link #close} or {@link #standDown}, and
+   *     otherwise 1
    * @since 2.0.0
    */
   default int awaitExit() {

@@ -21,7 +21,9 @@ import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +43,9 @@ public final class FlagServer {
       "it stops: out of memory; raise java's -Xmx\n".getBytes(UTF_8);
 
   private final LeaderElector elector;
+
+  /** Without a limit, since each event stream keeps a thread. */
+  private final ExecutorService requests = Executors.newCachedThreadPool();
 
   private FlagServer(LeaderElector elector) {
     this.elector = elector;
@@ -65,10 +70,25 @@ public final class FlagServer {
             .start();
     AdminServer admin = AdminServer.start(elector, flags.admin(), OptionSpelling.ADMIN_FLAGS);
     System.out.println("admin port at " + admin.address());
-    http.setExecutor(Executors.newCachedThreadPool()); // each event stream keeps a thread
-    http.createContext("/", new FlagServer(elector)::answer);
+    FlagServer server = new FlagServer(elector);
+    http.setExecutor(server.requests);
+    http.createContext("/", server::answer);
+    Runtime.getRuntime().addShutdownHook(new Thread(server::drain, "flags-drain"));
     http.start();
     System.exit(elector.awaitExit());
+  }
+
+  /** Keeps the process alive until the running requests have their answers. */
+  private void drain() {
+    elector.standDown(); // until the term has ended, new requests are served too
+    requests.shutdown();
+    try {
+      if (!requests.awaitTermination(5, TimeUnit.SECONDS)) {
+        System.err.println("it stops with requests unanswered");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private static void haltIfOutOfMemory(Thread thread, Throwable fault) {
@@ -93,14 +113,23 @@ public final class FlagServer {
             flags.map(flag -> flag.name() + "=" + flag.value()).collect(joining("\n")));
         return;
       }
+      write(request);
+    } catch (UnavailableException e) {
+      send(request, COME_AGAIN, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void write(HttpExchange request) throws IOException, UnavailableException {
+    Optional<Watch> hold = elector.holdLead(); // a leader that is told to stop finishes this first
+    try {
       Optional<Registrar> registrar = elector.registrar();
       if (registrar.isPresent()) {
         set(request, registrar.get());
       } else {
         sendOn(request);
       }
-    } catch (UnavailableException e) {
-      send(request, COME_AGAIN, String.valueOf(e.getMessage()));
+    } finally {
+      hold.ifPresent(Watch::close);
     }
   }
 
@@ -111,6 +140,9 @@ public final class FlagServer {
     Watch watch = elector.watch(Flag.TYPE, update -> client.println(event(update)));
     try (watch) {
       while (!client.checkError()) {
+        if (requests.isShutdown()) {
+          return;
+        }
         Thread.sleep(1_000);
         client.println(":"); // only a write shows that the client has gone
       }

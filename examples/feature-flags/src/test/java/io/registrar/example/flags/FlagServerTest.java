@@ -3,6 +3,7 @@ package io.registrar.example.flags;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.net.FreePorts;
+import io.registrar.fixture.net.WriteAtSigterm;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
 import java.io.BufferedReader;
@@ -77,6 +78,23 @@ class FlagServerTest {
       assertThat(both).map(FlagServerTest::nextData).containsOnly("data: a=on");
       assertThat(put(ports.get(0), "b", "two\nlines")).isPresent();
       assertThat(both).map(FlagServerTest::nextData).containsOnly("data: b=two%0Alines");
+    }
+  }
+
+  @Test
+  void sigtermLetsARunningWriteFinishAndEndsTheEventStreams() throws Exception {
+    int port = FreePorts.next();
+    String[] given = {"--port=" + port, "--admin_port=0", "--registry=in_memory"};
+    ChildJvm server = ChildJvm.start(FlagServer.class, Duration.ofMinutes(2), given);
+    servers.add(server);
+    Deadline.after(PATIENCE).await("a write", () -> put(port, "a", "on").isPresent());
+    try (BufferedReader stream = events(port)) {
+      assertThat(nextData(stream)).isEqualTo("data: a=on");
+      assertThat(WriteAtSigterm.answer(server.pid(), port, "/b", "on"))
+          .startsWith("HTTP/1.1 200")
+          .contains("Applied");
+      assertThat(server.awaitExit()).isEqualTo(143);
+      assertThat(server.errorText()).doesNotContain("unanswered");
     }
   }
 

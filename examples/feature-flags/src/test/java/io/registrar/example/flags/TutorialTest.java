@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.checkout.Checkout;
 import io.registrar.fixture.net.Requests;
+import io.registrar.fixture.net.WriteAtSigterm;
 import io.registrar.fixture.process.Cluster;
 import io.registrar.fixture.process.Command;
 import io.registrar.fixture.process.Ports;
@@ -42,7 +43,7 @@ class TutorialTest {
 
   @Test
   @Tag("slow")
-  void bookingSurvivesTheKillOfTheLeader() throws IOException {
+  void bookingSurvivesTheKillAndTheStopOfTheLeader() throws IOException {
     Map<String, String> sources =
         SOURCE.matcher(PAGE).results().collect(toMap(it -> it.group(1), it -> it.group(2)));
     PrintedProgram seats = PrintedProgram.compile(project, sources);
@@ -65,6 +66,13 @@ class TutorialTest {
 
     start(seats, leader);
     assertPageShows(2, list(leader));
+
+    int last = answer(other, "PUT", "12A", "Ada").uri().getPort();
+    Program stopped =
+        instances.member(instances.awaitOne("one has that port", id -> http.of(id) == last));
+    assertThat(WriteAtSigterm.answer(stopped.pid(), last, "/12C", "Cy"))
+        .contains("12C is booked for Cy");
+    assertThat(stopped.awaitExit()).isEqualTo(143);
   }
 
   /** Compares with what the page prints below one of its blocks of requests, counted from 0. */

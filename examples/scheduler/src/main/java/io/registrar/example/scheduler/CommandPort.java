@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.registrar.leader.LeaderElector;
+import io.registrar.watch.Watch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Takes the console's commands from workers on this machine, each as the body of a request. */
@@ -20,14 +24,42 @@ final class CommandPort {
   private CommandPort() {}
 
   /**
+   * Serves until the process exits, which waits for the running commands.
+   *
    * @param console empty while this master does not lead
    */
-  static void open(int port, Supplier<Optional<Console>> console) throws IOException {
+  static void open(int port, LeaderElector elector, Supplier<Optional<Console>> console)
+      throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1_000);
-    server.setExecutor(Executors.newFixedThreadPool(256));
-    server.createContext("/", request -> answer(request, console.get()));
+    ExecutorService requests = Executors.newFixedThreadPool(256);
+    server.setExecutor(requests);
+    server.createContext("/", request -> serve(request, elector, console));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(elector, requests), "port-drain"));
     server.start();
+  }
+
+  private static void drain(LeaderElector elector, ExecutorService requests) {
+    elector.standDown(); // until the term has ended, new requests are served too
+    requests.shutdown();
+    try {
+      if (!requests.awaitTermination(5, TimeUnit.SECONDS)) {
+        System.err.println("scheduler: it stops with requests unanswered");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void serve(
+      HttpExchange request, LeaderElector elector, Supplier<Optional<Console>> console)
+      throws IOException {
+    Optional<Watch> hold = elector.holdLead(); // a leader that is told to stop finishes this first
+    try {
+      answer(request, console.get());
+    } finally {
+      hold.ifPresent(Watch::close);
+    }
   }
 
   private static void answer(HttpExchange request, Optional<Console> console) throws IOException {

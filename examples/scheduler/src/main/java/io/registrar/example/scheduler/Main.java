@@ -36,7 +36,7 @@ final class Main implements LeaderListener, FailoverListener {
                 builder.types(Job.TYPE, JobCount.TYPE, Lease.TYPE, JobEvent.TYPE).listener(main));
     LeaderElector elector = Guice.createInjector(module).getInstance(LeaderElector.class);
     if (port.isPresent()) {
-      CommandPort.open(port.get(), () -> Optional.ofNullable(main.console.getNow(null)));
+      CommandPort.open(port.get(), elector, () -> Optional.ofNullable(main.console.getNow(null)));
     }
     CompletableFuture<Void> input = CompletableFuture.runAsync(main::answerLines);
     if (port.isEmpty()) {

@@ -26,6 +26,7 @@ class EmbeddingDocsTest {
           "request-keys.md",
           "reading.md",
           "elector.md",
+          "shutdown.md",
           "periodic-work.md",
           "testing-your-program.md");
   private static final Path SOURCE = Path.of("src/main/java");
