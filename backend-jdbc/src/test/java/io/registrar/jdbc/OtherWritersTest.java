@@ -2,7 +2,6 @@ package io.registrar.jdbc;
 
 import static io.registrar.jdbc.TestDatabase.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;
@@ -107,24 +106,6 @@ class OtherWritersTest {
   private List<String> warnings(String user) throws Exception {
     try (Storage storage = roles.open(user)) {
       return storage.warnings();
-    }
-  }
-
-  @Test
-  void newTablesInheritTheRightToReadButNotToWrite() throws Exception {
-    String master = roles.master();
-    String anon = roles.role("");
-    database.sql("alter default privileges for role " + master + " grant all on tables to " + anon);
-    database.sql(
-        "create table registrar_others (id int); grant all on registrar_others to " + anon);
-
-    assertThat(warnings(master)).isEmpty();
-    database.sql(
-        "set role " + anon + "; select * from registrar_record; delete from registrar_others");
-    for (String table : List.of("record", "head", "lease", "epoch", "schema", "journal")) {
-      assertThatThrownBy(
-              () -> database.sql("set role " + anon + "; delete from registrar_" + table))
-          .hasMessageContaining("permission denied");
     }
   }
 

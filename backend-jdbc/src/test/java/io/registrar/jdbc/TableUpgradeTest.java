@@ -61,6 +61,24 @@ class TableUpgradeTest {
   }
 
   @Test
+  void aTableThatAnUpgradeAddsIsPrivateToo() throws Exception {
+    String anon = new TestRoles(database).role("");
+    try (Storage storage = openNext()) {
+      database.sql(
+          "alter default privileges for role " + owner() + " grant all on tables to " + anon);
+      storage.upgrade(NEXT, TestDatabase.TIMEOUT);
+    }
+    assertThatThrownBy(() -> database.sql("set role " + anon + "; table registrar_note"))
+        .hasMessageContaining("permission denied");
+  }
+
+  private String owner() throws Exception {
+    return database
+        .sql("select tableowner from pg_tables where tablename = 'registrar_head'")
+        .get(0);
+  }
+
+  @Test
   void upgradesOnRequestWhileMastersWrite() throws Exception {
     try (Storage old = database.open();
         Storage standby = openNext();
