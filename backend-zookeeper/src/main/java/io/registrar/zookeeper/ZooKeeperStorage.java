@@ -42,7 +42,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
   private final LatchElection election;
   private final EnsembleClock clock;
   private final RecordWatcher changes;
-  private final ReadableNodes readable;
+  private final PublicNodes publicNodes;
   private final HeadWatcher watch = new HeadWatcher();
   private volatile HashedKeys lastRead = new HashedKeys();
 
@@ -58,7 +58,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
     this.election = new LatchElection(calls, ensemble, layout);
     this.clock = new EnsembleClock(ensemble, layout);
     this.changes = new RecordWatcher(ensemble, layout);
-    this.readable = new ReadableNodes(ensemble, layout);
+    this.publicNodes = new PublicNodes(ensemble, layout);
   }
 
   @Override
@@ -90,7 +90,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
         snapshot.list(deadline);
       }
       if (ensemble.connection().access() == Access.CLOSED) {
-        readable.beginClosing();
+        publicNodes.beginClosing();
       }
       return new ZooKeeperSession(
           calls, ensemble, layout, budget, fence, beyond.version(), known, snapshot);
@@ -194,7 +194,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
     }
     // Now that no call runs, no candidacy can be added any more.
     election.close();
-    readable.close();
+    publicNodes.close();
     ensemble.close();
   }
 }

@@ -3,11 +3,15 @@ package io.registrar.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.zookeeper.EmbeddedServer;
+import io.registrar.internal.Daemons;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.Leadership;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.tck.fault.Deadline;
@@ -20,6 +24,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -109,6 +115,95 @@ class AccessTest {
       assertThat(nodes).filteredOn(AccessTest::isPublic).containsExactly(root + "/journal");
       Registries.commit(session, "a", "3");
     }
+  }
+
+  @Test
+  void aLeaderWithALoginClosesWhatWasCreatedWithoutOne() throws Exception {
+    String without = "zk://" + server.connectString() + "/begun";
+    String with = without.replace("//", "//ann:secret@");
+    String root = "/begun/registry";
+    try (Storage storage = Registries.open(without)) {
+      Registries.commit(Registries.lead(storage), "a", "1");
+    }
+    List<String> nodes = ZKUtil.listSubTreeBFS(owner.getZookeeperClient().getZooKeeper(), root);
+    owner.create().forPath("/begun/neighbour");
+
+    try (Storage storage = Registries.open(with)) {
+      StorageSession session = Registries.lead(storage);
+      Deadline.after(Registries.TIMEOUT).await("the root is closed", () -> !isPublic(root));
+      Registries.commit(session, "b", "2");
+    }
+
+    assertThat(nodes).noneMatch(AccessTest::isPublic);
+    assertThat(List.of("/begun", "/begun/neighbour")).allMatch(AccessTest::isPublic);
+    assertThatThrownBy(() -> Registries.open(without)).hasMessageContaining("no permission");
+    try (Storage storage = Registries.open(with)) {
+      assertThat(storage.election().campaign(new Candidate("m", "m"), Registries.TIMEOUT))
+          .isPresent();
+      Registries.commit(Registries.lead(storage), "a", "3");
+      assertThat(Registries.read(storage)).isEqualTo(Map.of("a", "3", "b", "2"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lockedOut, ''", "admitted, ann:secret@"})
+  void aStandbyWithAnOpenNodeDoesNotBlockTheClosedElection(String top, String login)
+      throws Exception {
+    String place = server.connectString() + "/" + top;
+    String root = "/" + top + "/registry";
+    try (Storage standby = Registries.open("zk://" + login + place, Map.of("zk_access", "open"));
+        Storage leader = Registries.open("zk://ann:secret@" + place)) {
+      Leadership first = campaign(leader, Registries.TIMEOUT).orElseThrow();
+      var waiting = new FutureTask<>(() -> campaign(standby, Registries.TIMEOUT.multipliedBy(3)));
+      Daemons.start("standby", waiting);
+      Deadline.after(Registries.TIMEOUT)
+          .await("the standby has joined", () -> candidates(root) == 2);
+
+      Registries.lead(leader);
+      Deadline.after(Registries.TIMEOUT).await("the root is closed", () -> !isPublic(root));
+      assertThat(first.awaitEnd(Duration.ZERO)).as("the leader is deposed").isFalse();
+      first.resign();
+
+      assertThat(login.isEmpty() ? campaign(leader, Registries.TIMEOUT) : waiting.get())
+          .isPresent();
+    }
+  }
+
+  private static Optional<Leadership> campaign(Storage storage, Duration timeout)
+      throws StorageException {
+    return storage.election().campaign(new Candidate("m", "m"), timeout);
+  }
+
+  private static int candidates(String root) {
+    try {
+      return owner.getChildren().forPath(root + "/election").size();
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void closingKeepsEachIdentityAndAnOperatorsOwnList() throws Exception {
+    String root = "/mixed/registry";
+    Registries.open("zk://" + server.connectString() + "/mixed").close();
+    ACL other = new ACL(ZooDefs.Perms.ALL, new Id("ip", "10.0.0.1"));
+    for (Access access : List.of(Access.OPEN, Access.READABLE)) {
+      List<ACL> list = new ArrayList<>(access.list());
+      list.add(other);
+      owner.setACL().withACL(list).forPath(root + (access == Access.OPEN ? "/journal" : "/head"));
+    }
+
+    try (Storage storage =
+        Registries.open("zk://ann:secret@" + server.connectString() + "/mixed")) {
+      Registries.lead(storage);
+      Deadline.after(Registries.TIMEOUT).await("the root is closed", () -> !isPublic(root));
+    }
+
+    assertThat(owner.getACL().forPath(root + "/head"))
+        .map(acl -> acl.getId().getScheme())
+        .containsExactlyInAnyOrder("digest", "ip");
+    assertThat(owner.getACL().forPath(root + "/journal"))
+        .containsExactlyInAnyOrder(Access.OPEN.list().get(0), other);
   }
 
   @Test
