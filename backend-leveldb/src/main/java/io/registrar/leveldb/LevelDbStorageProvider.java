@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.internal.GarbledPaths;
+import io.registrar.internal.OddPaths;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;
@@ -84,6 +85,7 @@ public final class LevelDbStorageProvider implements StorageProvider {
    */
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
+    settings.find(PATH).ifPresent(it -> OddPaths.check(it, settings.spelling().of(PATH.name())));
     GarbledPaths.checkStore(path(settings));
     RootDirectory root =
         new RootDirectory(

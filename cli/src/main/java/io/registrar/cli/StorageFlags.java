@@ -6,6 +6,7 @@ import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
+import io.registrar.spi.internal.OptionTexts;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -74,7 +75,8 @@ public final class StorageFlags {
    */
   public StorageProvider provider() throws CannotRunException {
     try {
-      StorageProvider provider = catalog.named(verb.findOption(REGISTRY).getValue());
+      StorageProvider provider =
+          OptionTexts.storageIn(catalog).read(verb.findOption(REGISTRY).getValue());
       // Parse the options now, to report an invalid one before anything is opened.
       StorageSettings.read(provider, RegistryName.DEFAULT, Path.of(""), options());
       return provider;

@@ -1,6 +1,7 @@
 package io.registrar.internal;
 
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.spi.OptionSpelling;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -34,9 +35,9 @@ public final class GarbledPaths {
   }
 
   /** Refuses a work directory that has no registry yet, unless its storage keeps nothing. */
-  public static void checkWorkDirectory(Path work, String storage) {
+  public static void checkWorkDirectory(Path work, String storage, OptionSpelling spelling) {
     if (!storage.equals("in_memory")) {
-      OddPaths.check(work);
+      OddPaths.check(work, spelling.of("work_dir"));
       check(work, garbled -> has(work, OF_A_REGISTRY));
     }
   }

@@ -4,6 +4,7 @@ import java.net.ConnectException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,6 +23,19 @@ public final class MasterUrls {
   /** Lets {@link #request} name a host with {@code _}. Call before the first HTTP client exists. */
   public static void allowHostHeader() {
     System.getProperties().putIfAbsent("jdk.httpclient.allowRestrictedHeaders", "host");
+  }
+
+  /**
+   * Reads a URL, and drops its login: no request sends that, and messages would repeat it.
+   *
+   * @throws IllegalArgumentException if it is malformed; the message does not repeat it
+   */
+  public static URI withoutLogin(String text) {
+    try {
+      return new URI(text.replaceFirst("^(\\w+://)[^/]*@", "$1"));
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException(e.getReason(), e);
+    }
   }
 
   /** Whether this is an HTTP or HTTPS URL with a host. */

@@ -1,5 +1,6 @@
 package io.registrar.internal;
 
+import io.registrar.spi.internal.ShownText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -19,6 +20,15 @@ public final class OddPaths {
 
   private OddPaths() {}
 
+  /** As {@link #check(Path)}, with a refusal that names the setting. */
+  public static void check(Path path, String setting) {
+    try {
+      check(path);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(setting + ": " + e.getMessage(), e);
+    }
+  }
+
   /**
    * @throws IllegalArgumentException if a part of the path is odd, and does not exist yet
    */
@@ -33,7 +43,7 @@ public final class OddPaths {
                 "the path [%s] has U+%04X (%s) in a part that does not exist. Remove blanks, quotes"
                     + " and comments where the path is set; if you mean this name, create the"
                     + " directory first",
-                path.toString().replaceAll("\\p{Cc}", "?"),
+                ShownText.of(path.toString()),
                 character,
                 Character.getName(character)));
       }

@@ -1,5 +1,6 @@
 package io.registrar.spi;
 
+import io.registrar.spi.internal.ShownText;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -25,7 +26,7 @@ public record RegistryName(String text) {
       throw new IllegalArgumentException(
           "a registry's name must be 1 to 64 characters of A-Z, a-z, 0-9, '.', '_' and"
               + " '-', but not '.' or '..'; got '"
-              + text
+              + ShownText.of(text)
               + "'");
     }
   }

@@ -1,10 +1,13 @@
 package io.registrar.spi;
 
+import io.registrar.spi.internal.ShownText;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -109,14 +112,7 @@ public final class StorageCatalog {
     if (provider == null && UnlistedStorages.isPresent(name, searched)) {
       throw new IllegalArgumentException(UnlistedStorages.explain(name));
     } else if (provider == null) {
-      throw new IllegalArgumentException(
-          "there is no registry storage named '"
-              + name
-              + "' on the class path: "
-              + UnlistedStorages.dependency(name)
-              + "; there are: "
-              + String.join(", ", providers.keySet())
-              + UnlistedStorages.HINT);
+      throw new IllegalArgumentException(whyNone(name));
     }
     if (provider.contractVersion() > StorageProvider.CONTRACT_VERSION) {
       throw new IllegalStateException(
@@ -129,5 +125,31 @@ public final class StorageCatalog {
               + "; use a newer release of this program, or an older one of the storage");
     }
     return provider;
+  }
+
+  /** The advice about jars is only for a name that a missing storage could have. */
+  private String whyNone(String name) {
+    String choices = "there are: " + String.join(", ", providers.keySet());
+    if (name.isBlank()) {
+      return "a storage's name is needed; got an empty text; " + choices;
+    }
+    String none = "there is no registry storage named '" + ShownText.of(name) + "'";
+    Optional<String> meant =
+        providers.keySet().stream().filter(it -> letters(it).equals(letters(name))).findFirst();
+    if (meant.isPresent()) {
+      return none + "; did you mean " + meant.get() + "?";
+    }
+    return name.matches("[a-z][a-z0-9_-]*")
+        ? none
+            + " on the class path: "
+            + UnlistedStorages.dependency(name)
+            + "; "
+            + choices
+            + UnlistedStorages.HINT
+        : none + "; " + choices;
+  }
+
+  private static String letters(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
   }
 }

@@ -1,6 +1,7 @@
 package io.registrar.spi;
 
 import io.registrar.spi.internal.PathText;
+import io.registrar.spi.internal.ShownText;
 import io.registrar.spi.internal.UseOtherOptionException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -128,14 +129,14 @@ public final class StorageOption<T> {
     try {
       return Objects.requireNonNull(reader.apply(text));
     } catch (NumberFormatException e) { // Java's message does not say what was expected
-      throw new IllegalArgumentException(
-          spelling.of(name) + ": a whole number is needed; got '" + text + "'", e);
+      throw ShownText.refusal(
+          spelling.of(name), text, "a whole number is needed; got '" + text + "'", e);
     } catch (IllegalArgumentException e) {
       String why =
           e instanceof UseOtherOptionException other
               ? other.message(spelling)
               : Objects.toString(e.getMessage(), e.toString());
-      throw new IllegalArgumentException(spelling.of(name) + ": " + why, e);
+      throw ShownText.refusal(spelling.of(name), text, why, e);
     }
   }
 

@@ -119,7 +119,7 @@ class RegistrarFlagsTest {
 
     RegistrarFlags flags = RegistrarFlags.read(List.of("--verbose"), variables, "port", "verbose");
 
-    assertThat(flags.get("verbose")).isEqualTo("true");
+    assertThat(flags.get("verbose", Boolean::parseBoolean)).isTrue();
     assertThat(flags.get("port")).isEqualTo("2");
   }
 
@@ -129,6 +129,7 @@ class RegistrarFlagsTest {
       value = {
         "--port=1 | --registry=NAME is needed; there are: ",
         "--registry=etcd | there are: ",
+        "--registry= | --registry needs a value",
         "--regsitry=in_memory | did you mean --registry?",
         "--store_timeout=1s | did you mean --registry_store_timeout?",
         "--prot 1 | did you mean --port?",
@@ -142,5 +143,33 @@ class RegistrarFlagsTest {
         .isThrownBy(() -> read(line))
         .withMessageContaining(words)
         .withMessageNotContaining("\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REGISTRAR_REGISTRY, IN_MEMORY, did you mean in_memory?",
+    "REGISTRAR_REGISTRY, 'in_memory\r', in_memory<U+000D>",
+    "REGISTRAR_REGISTRY_NAME, 'orders\r', orders<U+000D>",
+    "REGISTRAR_AFTER_LOST_LEAD, 'ex\rit', ex<U+000D>it"
+  })
+  void aWrongVariableIsNamedWithItsOddCharacters(String variable, String value, String words) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> RegistrarFlags.read(List.of(), Map.of(variable, value)))
+        .withMessageContainingAll(words, "(given by the environment's " + variable + ")")
+        .withMessageNotContainingAny("\r", "\n", "one jar");
+  }
+
+  @Test
+  void aProgramsOwnFlagKeepsItsVariable() {
+    Map<String, String> variables = Map.of("REGISTRAR_CREDENTIALS", "file");
+    RegistrarFlags flags =
+        RegistrarFlags.read(List.of("--registry=in_memory"), variables, "credentials");
+    assertThat(flags.get("credentials")).isEqualTo("file");
+    assertThat(flags.admin()).isEmpty();
+  }
+
+  @Test
+  void findTakesAFlagWithoutAValueForTrue() {
+    assertThat(read("--registry=in_memory --verbose").find("verbose", it -> it)).contains("true");
   }
 }

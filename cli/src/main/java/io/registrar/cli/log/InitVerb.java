@@ -45,7 +45,7 @@ public final class InitVerb extends Verb {
   public Integer call() throws CannotRunException {
     try (FileOwnership owner = FileOwnership.preserve(List.of(work))) {
       LogPaths paths = LogPaths.in(work, new RegistryName(name).text());
-      OddPaths.check(work);
+      OddPaths.check(work, "--work_dir");
       DurableNames.make(work);
       markIfEmpty();
       LogFactory.permitFounding(paths);

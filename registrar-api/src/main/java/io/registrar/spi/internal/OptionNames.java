@@ -67,6 +67,8 @@ public record OptionNames(String owner, List<String> known, OptionSpelling spell
   }
 
   private String list(Collection<String> names) {
-    return names.isEmpty() ? "none" : names.stream().map(spelling::of).collect(joining(", "));
+    return names.isEmpty()
+        ? "none"
+        : names.stream().map(ShownText::of).map(spelling::of).collect(joining(", "));
   }
 }

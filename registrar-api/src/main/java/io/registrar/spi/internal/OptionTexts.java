@@ -1,7 +1,9 @@
 package io.registrar.spi.internal;
 
 import io.registrar.spi.OptionSpelling;
+import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
+import io.registrar.spi.StorageProvider;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -22,6 +24,11 @@ public interface OptionTexts {
   static StorageOption<Boolean> flag(String name, String description) {
     return StorageOption.of(name, "true|false", description, OptionTexts::readBoolean)
         .orElse("false");
+  }
+
+  /** The choice of a storage, as an option whose refusals name the setting. */
+  static StorageOption<StorageProvider> storageIn(StorageCatalog catalog) {
+    return StorageOption.of("registry", "NAME", "The storage.", catalog::named);
   }
 
   private static Boolean readBoolean(String text) {

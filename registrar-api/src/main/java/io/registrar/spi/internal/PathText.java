@@ -38,6 +38,14 @@ public final class PathText {
       throw new IllegalArgumentException("a path is needed; got an empty text");
     }
     Path literal = path(text);
+    if (text.contains("://")
+        && !text.contains("file:")
+        && ShownText.hasSecret(text)
+        && !Files.exists(here.resolve(literal))) {
+      // Later messages would repeat it as a path, in which no login is recognised.
+      throw new IllegalArgumentException(
+          "a path is needed; got the URL '" + ShownText.of(text) + "'");
+    }
     Optional<Path> expanded = expand(text, home);
     if (expanded.isEmpty() || !Files.exists(here.resolve(literal))) {
       return expanded.orElse(literal);

@@ -3,11 +3,13 @@ package io.registrar.admin.internal.config;
 import static io.registrar.spi.internal.OptionNames.spell;
 
 import io.registrar.admin.internal.config.AdminSettings.Threads;
+import io.registrar.leader.internal.flag.AdminOptions;
 import io.registrar.record.RecordType;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.internal.OptionNames;
 import io.registrar.spi.internal.OptionTexts;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +58,16 @@ public final class EmbedderOptions implements OptionTexts {
    */
   public static AdminSettings read(
       Map<String, String> given, OptionSpelling spelling, List<RecordType<?>> types) {
-    var texts = new OptionNames("the admin port", NAMES, spelling).match(given);
+    Map<String, String> options = new HashMap<>(given);
+    boolean hasStrayVariable = options.remove(AdminOptions.STRAY_CREDENTIALS) != null;
+    var texts = new OptionNames("the admin port", NAMES, spelling).match(options);
+    if (hasStrayVariable
+        && !texts.containsKey(AccessFlags.CREDENTIALS.name())
+        && !texts.containsKey(AccessFlags.TLS_CA.name())) {
+      throw new IllegalArgumentException(
+          "the admin port would have no logins, because this program does not read"
+              + " REGISTRAR_CREDENTIALS; set REGISTRAR_ADMIN_CREDENTIALS instead, or unset it");
+    }
     try {
       return new EmbedderOptions(texts, spelling).settings(types);
     } catch (IllegalArgumentException e) {

@@ -1,6 +1,7 @@
 package io.registrar.admin.internal.config;
 
 import io.registrar.internal.GarbledPaths;
+import io.registrar.internal.OddPaths;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.internal.OptionTexts;
@@ -32,6 +33,9 @@ public record RetentionFlags(Optional<BackupOptions> backups, Optional<Path> aud
       List.of(BACKUP_DIR, BACKUP_INTERVAL, BACKUP_KEEP, AUDIT_FILE);
 
   public static RetentionFlags read(OptionTexts texts) {
+    texts
+        .find(BACKUP_DIR)
+        .ifPresent(it -> OddPaths.check(it, texts.spelling().of(BACKUP_DIR.name())));
     Optional<BackupOptions> backups =
         texts
             .find(BACKUP_DIR)

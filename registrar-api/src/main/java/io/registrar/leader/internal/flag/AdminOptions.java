@@ -9,6 +9,12 @@ import java.util.List;
 public interface AdminOptions {
   String PREFIX = "admin_";
 
+  /**
+   * Among the options, this key says that the variable is set in vain. Only the port can refuse
+   * that, because the program may still add logins of its own.
+   */
+  String STRAY_CREDENTIALS = "REGISTRAR_CREDENTIALS";
+
   List<StorageOption<?>> all();
 
   /** One of them under the name of its flag. */

@@ -31,9 +31,16 @@ final class FlagsFile {
               .orElseThrow(
                   () ->
                       new IllegalArgumentException(
-                          origin + " has an " + into.known.unknown(line.written())));
+                          origin + " has an " + unknown(line, into.known)));
       into.add(option, text, origin);
     }
+  }
+
+  /** A key in Base64 that has slipped into a line of its own looks like a name and its =. */
+  private static String unknown(FlagLine line, KnownFlags known) {
+    return line.name().matches("[a-z_.]+|[A-Z_]+")
+        ? known.unknown(line.written())
+        : "unknown flag; " + known.advice(line.written());
   }
 
   private static List<FlagLine> lines(Path file) {

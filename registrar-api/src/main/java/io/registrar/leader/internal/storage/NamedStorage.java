@@ -13,6 +13,7 @@ import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
+import io.registrar.spi.internal.OptionTexts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,12 @@ public record NamedStorage(StorageLocation location)
       Path work,
       Map<String, String> given,
       OptionSpelling spelling) {
-    return of(StorageCatalog.discover().named(name), registry, work, given, spelling);
+    return of(
+        OptionTexts.storageIn(StorageCatalog.discover()).read(name, spelling),
+        registry,
+        work,
+        given,
+        spelling);
   }
 
   public static NamedStorage of(
@@ -39,7 +45,7 @@ public record NamedStorage(StorageLocation location)
       OptionSpelling spelling) {
     var settings = StorageSettings.read(provider, registry, work, given, spelling);
     if (!provider.name().equals("in_memory")) {
-      OddPaths.check(work);
+      OddPaths.check(work, spelling.of("work_dir"));
       GarbledPaths.check(work); // without an elector, one in use may have no witness
     }
     return new NamedStorage(new StorageLocation(provider, settings));

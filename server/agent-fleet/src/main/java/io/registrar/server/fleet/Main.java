@@ -3,9 +3,11 @@ package io.registrar.server.fleet;
 import io.registrar.disk.internal.NamedFiles;
 import io.registrar.internal.Causes;
 import io.registrar.internal.MasterUrls;
+import io.registrar.internal.WrongArguments;
 import io.registrar.internal.login.MasterAccess;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.internal.PathText;
+import io.registrar.spi.internal.ShownText;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -25,6 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The program {@code agent-fleet}. */
 @Command(
@@ -146,16 +149,23 @@ public final class Main implements Callable<Integer> {
     CommandLine line =
         new CommandLine(new Main())
             .registerConverter(Path.class, PathText::parse)
-            .setParameterExceptionHandler(
-                (problem, given) -> {
-                  System.err.println("agent-fleet: " + problem.getMessage());
-                  return USAGE;
-                });
+            .registerConverter(URI.class, MasterUrls::withoutLogin)
+            .setParameterExceptionHandler(Main::wrongUsage);
     line.getCommandSpec()
         .version("agent-fleet " + Main.class.getPackage().getImplementationVersion());
     int status = line.execute(arguments);
     boolean unsaid = status == OK && System.out.checkError();
     System.exit(unsaid ? cannot("standard output cannot be written") : status);
+  }
+
+  private static int wrongUsage(ParameterException problem, String[] arguments) {
+    List<String> all = List.of(arguments);
+    String why =
+        problem instanceof UnmatchedArgumentException some && !some.getUnmatched().isEmpty()
+            ? WrongArguments.unplaced(some.getUnmatched().get(0), all)
+            : WrongArguments.hiddenIn(String.valueOf(problem.getMessage()), all);
+    System.err.println("agent-fleet: " + why);
+    return USAGE;
   }
 
   @Override
@@ -164,7 +174,9 @@ public final class Main implements Callable<Integer> {
     for (URI master : masters) {
       require(
           MasterUrls.isValid(master),
-          "--master must be a URL such as http://127.0.0.1:5050; got '" + master + "'");
+          "--master must be a URL such as http://127.0.0.1:5050; got '"
+              + ShownText.of(master.toString())
+              + "'");
     }
     require(check || agents > 0, "--agents=N is needed: how many agents register, 1 or more");
     require(concurrency > 0, "--concurrency must be 1 or more");

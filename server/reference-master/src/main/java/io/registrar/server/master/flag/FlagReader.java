@@ -13,6 +13,7 @@ import io.registrar.server.master.ExitCode;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
+import io.registrar.spi.internal.OptionTexts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -74,13 +75,17 @@ public final class FlagReader {
 
   private MasterFlags assemble(FlagTexts texts) {
     AccessFlags.requireChoiceOfLogins(texts);
-    StorageProvider storage = catalog.named(texts.get(MasterFlags.REGISTRY));
+    StorageProvider storage =
+        texts
+            .find(OptionTexts.storageIn(catalog))
+            .orElseGet(() -> catalog.named(texts.get(MasterFlags.REGISTRY)));
+    texts.checkDirectories(storage.name());
     WorkDirectory directory =
         texts
             .find(FlagTexts.WORK_DIR)
             .<WorkDirectory>map(path -> new WorkDirectory.Given(path.toAbsolutePath()))
             .orElseGet(FlagReader::temporary);
-    GarbledPaths.checkWorkDirectory(directory.path(), storage.name());
+    GarbledPaths.checkWorkDirectory(directory.path(), storage.name(), texts.spelling());
     StorageSettings settings =
         StorageSettings.read(
             storage, texts.get(ElectorOptions.REGISTRY_NAME), directory.path(), texts.ofStorages());

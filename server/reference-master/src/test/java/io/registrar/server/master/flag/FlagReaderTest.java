@@ -148,7 +148,7 @@ class FlagReaderTest {
                 .get(quorum))
         .isEqualTo(3);
     assertThatThrownBy(() -> read("--registry=sharded", "--quorum=2"))
-        .hasMessageContaining("unknown flag '--quorum=2'");
+        .hasMessageContaining("unknown flag '--quorum'");
   }
 
   @Test
@@ -171,8 +171,8 @@ class FlagReaderTest {
       delimiter = '|',
       value = {
         "--registry=oracle      | 'oracle' on the class path: check the name, or add that storage's jar; there are: in_memory, sharded",
-        "--regstry=in_memory    | unknown flag '--regstry=in_memory'; did you mean --registry?",
-        "stray                  | unknown flag 'stray'",
+        "--regstry=in_memory    | unknown flag '--regstry'; did you mean --registry?",
+        "stray                  | is not a flag: write --name=value",
         "--port=http            | --port: a whole number from 0 to 65535 is needed; got 'http'",
         "--port=65536           | got '65536'",
         "--recovery_agent_removal_limit=101% | --recovery_agent_removal_limit: a share must be 0% to 100%",
