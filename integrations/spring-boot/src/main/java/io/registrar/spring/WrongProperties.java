@@ -1,6 +1,5 @@
 package io.registrar.spring;
 
-import io.registrar.spi.internal.ShownText;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,7 +24,7 @@ final class WrongProperties extends AbstractFailureAnalyzer<BindException> {
       return report(unbound.getUnboundProperties(), "is unknown", unbound);
     }
     ConfigurationProperty property = cause.getProperty();
-    return property != null && ShownText.hasSecret(property.getValue().toString())
+    return property != null && property.getValue().toString().matches("(?s).*(://|:.*@).*")
         ? report(List.of(property), "cannot take a URL", null) // the cause repeats it
         : null;
   }

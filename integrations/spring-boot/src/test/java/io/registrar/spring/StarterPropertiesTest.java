@@ -54,6 +54,8 @@ class StarterPropertiesTest {
     "storage=leveldb, set registrar.work-dir",
     "storage=leveldb work-dir=, set registrar.work-dir",
     "storage=etcd work-dir=target/unused, leveldb",
+    "storage=LEVELDB work-dir=target/unused, registrar.storage: there is no registry storage",
+    "storage=leveldb work-dir=target/odd\u00A0, registrar.work-dir: the path [target/odd<U+00A0>]",
     "storage=in_memory adress=x, registrar.adress",
     "storage=leveldb work-dir=target/unused options.leveldb-pth=x, registrar.options.leveldb-path",
     "storage=in_memory queue-capacity=0, registrar.queue-capacity: the queue",

@@ -35,7 +35,7 @@ public final class ShownText {
       return message;
     }
     String safe = message.replace(value, shown);
-    for (String item : value.split(",")) { // an apostrophe in it would end the quotation below
+    for (String item : value.split(",", -1)) { // an apostrophe in it would end the quotation below
       safe = safe.replace("'" + item + "'", "'" + part(item, value) + "'");
     }
     return QUOTED
