@@ -26,7 +26,7 @@ record SetAsideMany(List<RecordKey> keys, Digest replaces) implements DraftOpera
     for (RecordKey key : keys) {
       Optional<byte[]> value = records.bytes(key);
       found = found.plus(Digest.of(key, value.orElseThrow(SetAsideMany::changed)));
-      moves.add(new Replacement(key, value, Optional.empty(), Optional.empty(), Optional.empty()));
+      moves.add(Replacement.removal(key, value));
     }
     if (!found.equals(replaces)) {
       throw changed();

@@ -11,6 +11,7 @@ import io.registrar.record.StoredFields;
 import io.registrar.spi.RecordKey;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -134,6 +135,37 @@ record ValueCheck(
     requireReadable(value);
     requireWritable(type.get(), value);
     return json ? SavedJson.inOneLine(value) : value;
+  }
+
+  /**
+   * Refuses an {@link #accepted} value that has lost a primitive, and warns of a new unknown field.
+   * That is no reason to refuse, since it may be a newer version's.
+   */
+  Optional<String> checkEdit(Optional<byte[]> before, byte[] after) throws Refusal {
+    if (!(type.orElseThrow().codec() instanceof JsonCodec<?> json)) {
+      return Optional.empty();
+    }
+    EditedFields edit = new EditedFields(json, before, after);
+    Optional<String> unknown =
+        named(edit.newUnknownFields()).map(it -> "this master does not know " + it);
+    Optional<String> lost = named(edit.lostPrimitives());
+    if (lost.isPresent()) {
+      throw invalid(
+          "the value has null or nothing for "
+              + lost.get()
+              + ", which would be read as 0 or false"
+              + unknown.map(it -> ", and " + it).orElse("")
+              + "; give the field a value");
+    }
+    return unknown.map(
+        it -> it + " of " + key + ", which is stored but not read; check the spelling");
+  }
+
+  private static Optional<String> named(List<String> fields) {
+    String some = String.join(", ", fields.subList(0, Math.min(10, fields.size())));
+    return fields.isEmpty()
+        ? Optional.empty()
+        : Optional.of((fields.size() == 1 ? "the field " : "the fields ") + some);
   }
 
   /**
