@@ -2,10 +2,12 @@ package io.registrar.record.internal.json;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import io.registrar.internal.Causes;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +23,11 @@ public final class Failures {
 
   static String ofWriting(IOException failure) {
     Throwable root = root(failure);
+    if (root instanceof InvalidDefinitionException e
+        && e.getType() != null
+        && RoundTripCheck.isGuavas(e.getType().getRawClass())) {
+      return fields(failure) + RoundTripCheck.forGuava(e.getType().getRawClass());
+    }
     return fields(failure)
         + (root instanceof JsonProcessingException e ? e.getOriginalMessage() : thrown(root));
   }
@@ -61,11 +68,36 @@ public final class Failures {
     String path =
         failure instanceof JsonMappingException e
             ? e.getPath().stream()
-                .filter(step -> step.getFieldName() != null && !(step.getFrom() instanceof Map))
+                .filter(Failures::isDeclared)
                 .map(JsonMappingException.Reference::getFieldName)
                 .limit(MOST_FIELDS)
                 .collect(Collectors.joining("."))
             : "";
     return path.isEmpty() ? "" : "the field '" + path + "': ";
+  }
+
+  /** Any other name is a key: of a map, an entry, a library's map or a {@code @JsonAnySetter}. */
+  private static boolean isDeclared(JsonMappingException.Reference step) {
+    Object owner = step.getFrom();
+    String name = step.getFieldName();
+    if (owner == null || name == null) {
+      return false;
+    }
+    ObjectMapper mapper = JsonMapping.USUAL.mapper();
+    var type = mapper.constructType(owner instanceof Class<?> named ? named : owner.getClass());
+    try {
+      return !type.isContainerType()
+          && (declares(mapper.getSerializationConfig().introspect(type), name)
+              || declares(mapper.getDeserializationConfig().introspect(type), name));
+    } catch (IllegalArgumentException needsItsModule) {
+      return false;
+    }
+  }
+
+  /** A builder's fields are no properties. */
+  private static boolean declares(BeanDescription bean, String name) {
+    return Stream.of(bean.getBeanClass().getDeclaredFields())
+            .anyMatch(it -> it.getName().equals(name))
+        || bean.findProperties().stream().anyMatch(it -> it.getName().equals(name));
   }
 }

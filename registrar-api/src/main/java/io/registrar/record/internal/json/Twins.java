@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.record.internal.json.Shapes.Shape;
 import java.io.IOException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -71,7 +72,15 @@ final class Twins {
     List<@Nullable Object> single = new ArrayList<>(put);
     List<@Nullable Object> left = new ArrayList<>(back);
     if (single.size() > FEW) {
-      removePairs(single, left, one -> hash(one, 3), FEW);
+      removePairs(single, left, one -> hash(one, ChronoUnit.NANOS), FEW);
+    }
+    if (comparison.shapes.isOfOwnCodec()) {
+      // The finest first, so that no time takes the copy of another one in the same second.
+      for (ChronoUnit unit : Times.CUTS) {
+        if (single.size() > 1) {
+          removePairs(single, left, one -> hash(one, unit), FEW);
+        }
+      }
     }
     if (single.size() > FEW) {
       removePairs(single, left, this::json, Integer.MAX_VALUE);
@@ -82,6 +91,10 @@ final class Twins {
           left,
           Integer.MAX_VALUE)) { // its copy has the same JSON, and shows which field is lost
         int copy = left.stream().map(this::json).toList().indexOf(json(one));
+        if (copy < 0) { // a time that its field's pattern has changed
+          List<Integer> hashes = left.stream().map(it -> hash(it, ChronoUnit.SECONDS)).toList();
+          copy = hashes.indexOf(hash(one, ChronoUnit.SECONDS));
+        }
         return Objects.requireNonNull(difference(one, left.get(Math.max(0, copy))));
       }
     }
@@ -114,19 +127,23 @@ final class Twins {
     return false;
   }
 
+  private int hash(@Nullable Object value, ChronoUnit ofTimes) {
+    return hash(value, ofTimes, 3);
+  }
+
   /** Calls no method of the embedder's, whose hashes may be those of identities. */
-  private int hash(@Nullable Object value, int depth) {
+  private int hash(@Nullable Object value, ChronoUnit ofTimes, int depth) {
     if (value == null || value instanceof String) {
       return Objects.hashCode(value);
     } else if (value instanceof Map.Entry<?, ?> entry && Shapes.isOfJdk(entry.getClass())) {
-      return hash(entry.getKey(), depth);
+      return hash(entry.getKey(), ofTimes, depth);
     }
     Shape shape = comparison.shapes.get(value.getClass());
     boolean byValue = shape.kind() == Shapes.Kind.VALUE || shape.kind() == Shapes.Kind.EQUALS;
-    int hash = byValue ? value.hashCode() : 0;
+    int hash = byValue ? Times.hash(value, ofTimes) : 0;
     if (depth > 0 && shape.kind() == Shapes.Kind.FIELDS) {
       for (Slot slot : shape.slots()) {
-        hash = 31 * hash + (slot.supplied() ? 0 : hash(slot.in(value), depth - 1));
+        hash = 31 * hash + (slot.supplied() ? 0 : hash(slot.in(value), ofTimes, depth - 1));
       }
     }
     return hash;
