@@ -13,10 +13,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.base.Optional;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimap;
+import com.google.common.hash.HashCode;
+import com.google.common.net.InternetDomainName;
 import io.registrar.record.RefusedValuesTest.Strict;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,7 +47,9 @@ class RareValuesTest {
 
   record Grouped(Multimap<String, String> held) {}
 
-  record Maybe(Optional<String> held) {}
+  record Hashed(HashCode held) {}
+
+  record Named(InternetDomainName held) {}
 
   record Paired(Map.Entry<String, String> held) {}
 
@@ -103,7 +106,9 @@ class RareValuesTest {
   void theAdviceForGuavasClassesNamesItsModule() {
     assertThatThrownBy(() -> back(type(Listed.class), new Listed(ImmutableList.of("a"))))
         .hasMessageContainingAll("'held'", "GuavaModule");
-    assertThatThrownBy(() -> back(type(Maybe.class), new Maybe(Optional.of("a"))))
+    assertThatThrownBy(() -> back(type(Hashed.class), new Hashed(HashCode.fromInt(1))))
+        .hasMessageContainingAll("the field 'held'", "GuavaModule");
+    assertThatThrownBy(() -> back(type(Named.class), new Named(InternetDomainName.from("a.test"))))
         .hasMessageContainingAll("the field 'held'", "GuavaModule");
     Grouped grouped = new Grouped(ImmutableListMultimap.of("a", "b"));
     assertThatThrownBy(() -> back(type(Grouped.class), grouped))
