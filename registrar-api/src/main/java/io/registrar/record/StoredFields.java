@@ -1,6 +1,7 @@
 package io.registrar.record;
 
 import io.registrar.record.internal.json.MisnamedFields;
+import java.util.Optional;
 
 /**
  * [Internal] Compares the fields of a stored value with those of a class.
@@ -17,6 +18,11 @@ public final class StoredFields {
    */
   public static <V> V read(RecordType<V> type, byte[] stored) {
     return type.decode(stored);
+  }
+
+  /** The first field with a set of which a {@link JsonCodec} reads several elements as one. */
+  public static Optional<String> collapsedSet(Codec<?> codec, byte[] readable) {
+    return codec instanceof JsonCodec<?> json ? json.collapsedSetIn(readable) : Optional.empty();
   }
 
   /** Whether a {@link JsonCodec} has a name or an alias for each. True for any other codec. */

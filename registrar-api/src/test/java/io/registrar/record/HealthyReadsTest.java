@@ -92,8 +92,7 @@ class HealthyReadsTest {
     record Seats(Set<Seat> seats) {}
     JsonCodec<Seats> codec = JsonCodec.of(Seats.class);
     assertThat(lost(codec, "{'seats':[{'row':'a'},{'row':'a'}]}")).isEmpty();
-    assertThat(lost(codec, "{'seats':[{'row':'a','new':1},{'row':'a','new':2}]}"))
-        .containsExactly("seats");
+    assertThat(lost(codec, "{'seats':[{'row':'a','new':1},{'row':'a','new':2}]}")).isEmpty();
     Seats twins = new Seats(Set.of(new Seat("a", 1), new Seat("a", 2)));
     assertThatThrownBy(() -> Records.EMPTY.with(RecordType.of("seats", codec, any -> "a"), twins))
         .hasMessageContaining("'seats' of Seats would not come back");

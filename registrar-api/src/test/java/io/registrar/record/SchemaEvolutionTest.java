@@ -173,6 +173,34 @@ class SchemaEvolutionTest {
     }
   }
 
+  @Test
+  void soTheyDoIfOnlyTheirNestedPartsDiffer() {
+    record Rule(Port port) {}
+    record Rules(String id, Set<Rule> rules) {
+      Rules {
+        rules = Set.copyOf(rules);
+      }
+    }
+    RecordType<Rules> type = RecordType.json("rules", Rules.class, Rules::id);
+    String one = "{'port':{'number':1,'name':'p','owner':'o1'}}";
+    String two = "{'port':{'number':2,'name':'p','owner':'o2'}}";
+    Records stored = load(type, "{'id':'a','rules':[" + two + "," + one + "]}");
+    Records after = stored.with(type, new Rules("a", Set.of(new Rule(new Port(1, "p")))));
+    assertThat(text(after, type)).isEqualTo("{'id':'a','rules':[" + one + "]}");
+  }
+
+  @Test
+  void changedElementsOfAListDoNotTradeTheirUnknownConstants() {
+    record Step(int tries, State from, State to) {}
+    record Plan(String id, List<Step> steps) {}
+    RecordType<Plan> type = RecordType.json("plan", Plan.class, Plan::id);
+    String text =
+        "{'id':'a','steps':[{'tries':1,'from':'X','to':'Y'},{'tries':1,'from':'UNKNOWN','to':'Z'}]}";
+    Step tried = new Step(2, State.UNKNOWN, State.UNKNOWN);
+    Records after = load(type, text).with(type, new Plan("a", List.of(tried, tried)));
+    assertThat(text(after, type)).isEqualTo(text.replace('1', '2'));
+  }
+
   private static Records load(RecordType<?> type, String text) {
     byte[] bytes = text.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
     return Records.load(List.of(new StoredRecord(type.key("a"), bytes)), List.of(type));

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,29 @@ class SnapshotCheckTest {
         .isEqualTo(check.unreadable())
         .isEqualTo(Map.of(wide.key("j1"), "its type cannot hold what is stored in [weight]"));
     assertThat(SnapshotCheck.of(file, wide).misread()).isEmpty();
+  }
+
+  @Test
+  void aSetWhoseElementsAreReadAsOneIsMisreadButReadable() throws Exception {
+    record Team(String id, Set<Old> jobs) {}
+    record Owned(String owner) {}
+    record Reduced(String id, Set<Owned> jobs) {}
+    RecordType<Team> team = RecordType.json("team", Team.class, Team::id);
+    Path file = backup.resolveSibling("teams");
+    try (TestRegistrar former = TestRegistrar.of(team)) {
+      former.apply(
+          edit -> {
+            edit.put(team, new Team("t1", Set.of(new Old("j1", "ann"), new Old("j2", "ann"))));
+            edit.put(team, new Team("t2", Set.of(new Old("j1", "ann"), new Old("j2", "bob"))));
+            return true;
+          });
+      SnapshotFile.save(former.registrar().snapshot(), file, Progress.NONE);
+    }
+    SnapshotCheck check =
+        SnapshotCheck.of(file, RecordType.json("team", Reduced.class, Reduced::id));
+    assertThat(check.unreadable()).isEmpty();
+    assertThat(check.misread())
+        .isEqualTo(Map.of(team.key("t1"), "its type reads several elements of [jobs] as one"));
   }
 
   @Test

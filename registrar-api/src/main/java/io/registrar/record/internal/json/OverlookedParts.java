@@ -24,8 +24,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what a class passes over in a value that it can read: a field, or a constant of an enum. It
- * reads the value again with a mapper that tolerates neither. Thread-safe.
+ * Finds what a class passes over in a value that it can read: a field, a constant of an enum, or an
+ * element of a set. It reads the value again with a mapper that tolerates none of them.
+ * Thread-safe.
  */
 final class OverlookedParts {
   /** Any other name is more likely the key of what used to be a map, and so a value. */
@@ -48,7 +49,7 @@ final class OverlookedParts {
     mapper.setAnnotationIntrospectors(
         mapper.getSerializationConfig().getAnnotationIntrospector(),
         new Intolerant(mapper.getDeserializationConfig().getAnnotationIntrospector()));
-    reader = mapper.readerFor(type).withAttribute(LossyReads.ALLOWING_TWINS, true);
+    reader = mapper.readerFor(type);
   }
 
   /**
@@ -58,8 +59,11 @@ final class OverlookedParts {
    */
   Optional<String> firstIn(byte[] stored) {
     try {
-      reader.readValue(stored);
-      return Optional.empty();
+      CollapsedSets collapsed = new CollapsedSets();
+      collapsed.notedBy(reader).readValue(stored);
+      return collapsed
+          .firstField()
+          .map(it -> "what tells the elements of the set '" + it + "' apart");
     } catch (IOException e) {
       return Optional.of(words(e));
     }

@@ -1,87 +1,79 @@
 package io.registrar.record.internal.json;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/**
- * Matches the elements of a stored array with their decoded counterparts. A list preserves order; a
- * set reorders elements and collapses those that decode to equal values.
- */
+/** Compares the elements of arrays, and keeps those that a set has read as one placeholder. */
 final class ReadElements {
+  private record Bag(Map<Object, Long> counts) {}
+
   private ReadElements() {}
 
+  /** A key that is equal for equal JSON, whatever the order of its objects and of these arrays. */
+  static Object key(JsonNode node, Predicate<JsonNode> isUnordered) {
+    if (node.isObject()) {
+      Map<String, Object> fields = new HashMap<>();
+      node.properties().forEach(it -> fields.put(it.getKey(), key(it.getValue(), isUnordered)));
+      return fields;
+    } else if (!node.isArray()) {
+      return node;
+    }
+    List<Object> elements = keys(node, isUnordered);
+    return isUnordered.test(node)
+        ? new Bag(elements.stream().collect(groupingBy(it -> it, counting())))
+        : elements;
+  }
+
+  /** The {@link #key} of each element. */
+  static List<Object> keys(JsonNode array, Predicate<JsonNode> isUnordered) {
+    List<Object> keys = new ArrayList<>();
+    array.forEach(element -> keys.add(key(element, isUnordered)));
+    return keys;
+  }
+
   /**
-   * For each element that was read, the index of the stored one that it was read from: the same
-   * index, unless another resembles it more.
+   * Preserves the stored constants that a set read as its enum's default constant, for as long as
+   * it holds that constant.
+   *
+   * @return whether any stored element is read as that constant
    */
-  static int[] origins(JsonNode stored, JsonNode read) {
-    int[] origins = new int[read.size()];
-    Arrays.fill(origins, -1);
-    boolean[] taken = new boolean[read.size()];
-    for (int i = 0; i < origins.length; i++) {
-      if (resemblance(stored.get(i), read.get(i)) == weight(read.get(i))) {
-        origins[i] = i;
-        taken[i] = true;
-      }
+  static boolean keepConstants(ArrayNode now, JsonNode stored, Predicate<JsonNode> readsAsDefault) {
+    List<JsonNode> constants = new ArrayList<>();
+    stored.forEach(constants::add);
+    constants.removeIf(readsAsDefault.negate());
+    if (!constants.isEmpty()) {
+      replace(now, readsAsDefault, constants);
     }
-    for (int i = 0; i < origins.length; i++) {
-      if (origins[i] < 0) {
-        origins[i] = mostAlike(stored, read.get(i), i, taken);
-        taken[origins[i]] = true;
-      }
-    }
-    return origins;
-  }
-
-  private static int mostAlike(JsonNode stored, JsonNode element, int at, boolean[] taken) {
-    int best = taken[at] ? -1 : at;
-    int most = taken[at] ? -1 : resemblance(stored.get(at), element);
-    for (int i = 0; i < taken.length; i++) {
-      int alike = taken[i] ? -1 : resemblance(stored.get(i), element);
-      if (alike > most) {
-        best = i;
-        most = alike;
-      }
-    }
-    return best;
-  }
-
-  /** The number of decoded fields that equal the stored ones. */
-  private static int resemblance(JsonNode stored, JsonNode read) {
-    if (!read.isObject()) {
-      return read.equals(stored) ? 1 : 0;
-    }
-    int alike = 0;
-    for (Map.Entry<String, JsonNode> field : read.properties()) {
-      alike += field.getValue().equals(stored.get(field.getKey())) ? 1 : 0;
-    }
-    return alike;
-  }
-
-  private static int weight(JsonNode read) {
-    return read.isObject() ? read.size() : 1;
+    return !constants.isEmpty();
   }
 
   /**
-   * Preserves unknown values that a set collapsed into one placeholder, such as an enum's default
-   * constant, for as long as the placeholder remains.
+   * Preserves unknown values that a set collapsed into one placeholder which the type does not
+   * declare, such as the fallback of a creator, for as long as the placeholder remains.
    */
   static void keepCollapsed(ArrayNode now, JsonNode stored, JsonNode read) {
-    List<JsonNode> unknown = missing(stored, read);
     List<JsonNode> standIns = missing(read, stored);
-    if (standIns.size() != 1 || standIns.get(0).isContainerNode()) {
-      return; // the type dropped elements for another reason
+    // Otherwise the type dropped elements for another reason.
+    if (standIns.size() == 1 && !standIns.get(0).isContainerNode()) {
+      replace(now, standIns.get(0)::equals, missing(stored, read));
     }
+  }
+
+  private static void replace(ArrayNode now, Predicate<JsonNode> standIn, List<JsonNode> stored) {
     for (int i = 0; i < now.size(); i++) {
-      if (now.get(i).equals(standIns.get(0))) {
+      if (standIn.test(now.get(i))) {
         now.remove(i);
-        for (JsonNode element : unknown) {
+        for (JsonNode element : stored) {
           now.insert(i++, element);
         }
         return;
