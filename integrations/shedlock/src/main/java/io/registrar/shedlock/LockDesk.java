@@ -59,8 +59,12 @@ final class LockDesk {
       refused.note(id);
       return Optional.empty();
     }
-    Optional<SimpleLock> lock =
-        firstElection.admits(id) ? grant(id, wanted, turn) : Optional.empty();
+    boolean admitted = firstElection.admits(id);
+    if (admitted && turn.isPresent() && defers(id, turn.get())) {
+      LOG.info("the turn of '{}' at {} waits for earlier turns to be made up", id, turn.get().at());
+      return Optional.empty();
+    }
+    Optional<SimpleLock> lock = admitted ? grant(id, wanted, turn) : Optional.empty();
     if (turn.isPresent() && lock.isEmpty()) {
       if (seemsHeld(id)) {
         missed.foundHeld(id, turn.get());
@@ -71,6 +75,11 @@ final class LockDesk {
       LOG.info("nobody has run '{}' for its turn at {}, so it runs now", id, turn.get().at());
     }
     return lock;
+  }
+
+  private boolean defers(String id, TurnRequest turn) {
+    Optional<Registrar> term = elector.registrar();
+    return term.isPresent() && !seemsHeld(id) && missed.defers(id, turn, term.get());
   }
 
   private boolean seemsHeld(String id) {

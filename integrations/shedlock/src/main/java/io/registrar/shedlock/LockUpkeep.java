@@ -53,7 +53,7 @@ final class LockUpkeep implements Runnable {
       List<String> due = count(registry.get());
       countdown.forgetUnusedAt(began);
       registrar.ifPresent(leading -> settle(leading, due));
-      desk.missed.makeUp(registry.get(), registrar.isPresent());
+      desk.missed.makeUp(registry.get(), registrar);
     }
   }
 

@@ -62,6 +62,11 @@ class MissedTurnsTest {
     }
 
     @Override
+    public boolean isCronsCall() {
+      return cron;
+    }
+
+    @Override
     public Optional<Instant> dueAfter(Instant moment) {
       return Optional.of(Instant.ofEpochMilli((moment.toEpochMilli() / PERIOD + 1) * PERIOD));
     }
