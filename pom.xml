@@ -74,7 +74,7 @@
     <japicmp.version>0.27.0</japicmp.version>
     <javalin.version>7.2.4</javalin.version>
     <jdbi.version>3.54.0</jdbi.version>
-    <jetty.version>12.1.17</jetty.version>
+    <jetty.version>12.1.16</jetty.version>
     <jimfs.version>1.3.2</jimfs.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
