@@ -1,6 +1,6 @@
 package io.registrar.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.registrar.admin.DecodedAnswers.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,7 +19,6 @@ import io.registrar.admin.internal.http.ErrorMapper;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.route.Extension;
-import io.registrar.fixture.net.Requests;
 import io.registrar.internal.Role;
 import io.registrar.internal.expiry.Receipt;
 import io.registrar.internal.login.DrawnSecret;
@@ -32,24 +31,16 @@ import io.registrar.record.SetAside;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.UnavailableException;
 import io.registrar.testing.ForwardingStorage;
-import java.io.BufferedReader;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.zip.GZIPInputStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +54,6 @@ class PrivateKindsTest {
   private static final String VALUE = "hunter2";
   private static final String OPERATOR = DrawnSecret.draw();
   private static final String ADMINISTRATOR = DrawnSecret.draw();
-  private static final Pattern BASE64 = Pattern.compile("\"(?:base64|bytes)\":\"([^\"]+)\"");
   private static final List<String> QUERIES =
       List.of(
           "",
@@ -303,27 +293,5 @@ class PrivateKindsTest {
       }
     }
     return leaks;
-  }
-
-  /** The status, the headers and the decoded body; of a stream, its first update. */
-  private static String ask(URI port, String method, String target, String secret)
-      throws Exception {
-    String[] headers = {"Authorization", "Bearer " + secret, "Accept", "text/event-stream, */*"};
-    HttpResponse<InputStream> answer = Requests.open(method, port.resolve(target), headers);
-    boolean zipped = answer.headers().allValues("Content-Type").contains("application/gzip");
-    try (InputStream in = zipped ? new GZIPInputStream(answer.body()) : answer.body()) {
-      String body =
-          new BufferedReader(new InputStreamReader(in, UTF_8))
-              .lines()
-              .takeWhile(line -> !line.equals("event: commit"))
-              .collect(Collectors.joining("\n"));
-      String decoded =
-          BASE64
-              .matcher(body)
-              .results()
-              .map(found -> new String(Base64.getDecoder().decode(found.group(1)), UTF_8))
-              .collect(Collectors.joining());
-      return answer.statusCode() + " " + answer.headers().map() + body + decoded;
-    }
   }
 }
