@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.ScriptedStorage.Gate;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.commit.CommitPath;
+import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
@@ -134,6 +136,30 @@ class ConfirmationTest {
         case DEPOSED -> assertThat(failure).hasCauseInstanceOf(RegistrarEndedException.class);
         case CUT_OFF -> assertThat(failure).hasCauseInstanceOf(UnreachableException.class);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void whoIsNotConfirmedTellsTheAgeOfItsLastProof(Earlier earlier, Beside beside, Leader leader)
+      throws Exception {
+    long started = System.nanoTime();
+    recover(RegistrarObserver.NONE);
+    holdAnswerTo(earlier);
+    long held = System.nanoTime();
+    become(leader);
+    submit(beside);
+    answer.open.countDown();
+
+    CommitPath commits = LeadingRegistrar.of(registrar).commits;
+    if (leader == Leader.LEADS) {
+      SOON.until(() -> commits.confirmOrAge().isEmpty());
+      return;
+    }
+    for (int read = 0; read < 3; read++) { // the first waits for a confirmation; the others do not
+      Duration least = Duration.ofNanos(System.nanoTime() - held);
+      Duration age = commits.confirmOrAge().orElseThrow();
+      assertThat(age).isBetween(least, Duration.ofNanos(System.nanoTime() - started));
     }
   }
 
