@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +87,27 @@ class MigratingMasterTest {
             .until(() -> other.elector.health().explanation().contains("another migration 1"));
         assertThat(read(other, "vault")).isEqualTo(403);
       }
+    }
+  }
+
+  @Test
+  void soItDoesAtAMasterWhoseOtherMigrationIsTooOldForTheHeader() throws Exception {
+    Migration[] later =
+        IntStream.range(2, 12).mapToObj(it -> Migration.of(it, "")).toArray(Migration[]::new);
+    var ours =
+        EmbeddedMaster.on(memory, work.resolve("ours")).migrations(TO_VAULT).migrations(later);
+    new EmbeddedMaster(ours.start(), Map.of()).awaitLeads().close();
+    var branch =
+        EmbeddedMaster.on(memory, work.resolve("branch"))
+            .types(EmbeddedMaster.SECRETS)
+            .migrations(Migration.of(1, "other"))
+            .migrations(later);
+
+    try (EmbeddedMaster other = new EmbeddedMaster(branch.start(), hiding("secret"))) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> other.elector.health().explanation().contains("another migration 1"));
+      await().atMost(Duration.ofMinutes(1)).until(() -> read(other, "vault") == 403);
     }
   }
 

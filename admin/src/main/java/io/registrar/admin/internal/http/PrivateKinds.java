@@ -102,7 +102,14 @@ public record PrivateKinds(Set<String> kinds, AccessRules access, Supplier<Migra
 
   /** If this master's migrations are not the registry's, any kind may hold what was private. */
   public void admitStored(Context ctx, RegistryHeader stored) {
-    if (!kinds.isEmpty() && stored.migrated().misfit(migrator.get().migrations()).isPresent()) {
+    if (stored.migrated().misfit(migrator.get().migrations()).isPresent()) {
+      admitAllKinds(ctx);
+    }
+  }
+
+  /** Refuses a request that may show any kind, unless the caller may see all values. */
+  public void admitAllKinds(Context ctx) {
+    if (!kinds.isEmpty()) {
       requireAdministrator(ctx);
     }
   }

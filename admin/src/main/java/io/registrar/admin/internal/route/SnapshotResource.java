@@ -55,6 +55,10 @@ record SnapshotResource(Leader leader, StorageInfo storageInfo) implements Resou
   }
 
   private void write(Context ctx, Selection only, OutputStream out) throws IOException {
+    // The header shows only the latest migrations; the standing knows of a difference in any.
+    if (leader.elector().filter(it -> it.standing().isOutdated()).isPresent()) {
+      PrivateKinds.of(ctx).admitAllKinds(ctx);
+    }
     try (Snapshot snapshot = snapshot(only)) {
       if (!snapshot.header().isEmpty()) {
         PrivateKinds.of(ctx).admitStored(ctx, RegistryHeader.of(snapshot.header()));
