@@ -1,6 +1,7 @@
 package io.registrar.record;
 
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,9 @@ final class GeneratedClasses {
 
   boolean lossy;
 
+  /** How many values of the top class are worth a put. */
+  int puts = 8;
+
   GeneratedClasses(long seed, Set<Object> unordered) {
     random = new Random(new SplittableRandom(seed).nextLong());
     prefix = "Seed" + seed + "_";
@@ -45,7 +49,11 @@ final class GeneratedClasses {
 
   /** Decides for a part that may be refused. */
   boolean risks() {
-    boolean risks = mayLose && below(6) == 0;
+    return risks(6);
+  }
+
+  private boolean risks(int oneIn) {
+    boolean risks = mayLose && below(oneIn) == 0;
     lossy |= risks;
     return risks;
   }
@@ -54,14 +62,24 @@ final class GeneratedClasses {
     return below(2) == 0 ? record(3) : bean(3);
   }
 
+  /** A record of nothing but the container, so that no other loss hides one in it. */
+  Shape topAround(GeneratedContainer container) {
+    String name = prefix + classes++;
+    Shape part = contained(container);
+    puts = 40; // they are small, and the size of a container decides how it is compared
+    declare("record %s(%s part) {}", name, part.type);
+    return new Shape(name, () -> construct(name, part.values.call()));
+  }
+
   Shape any(int depth) {
-    return switch (depth <= 0 ? 0 : below(9)) {
+    return switch (depth <= 0 ? 0 : below(10)) {
       case 1 -> record(depth);
       case 2 -> bean(depth);
       case 3 -> generic(depth);
       case 4 -> family(depth);
       case 5, 6, 7 -> collections.of(any(depth - 1));
       case 8 -> collections.json();
+      case 9 -> contained(pick(List.of(GeneratedContainer.values())));
       default -> JdkValues.draw(this);
     };
   }
@@ -122,6 +140,38 @@ final class GeneratedClasses {
             set(bean, field, field.equals("attempts") ? (Object) 1 : "secret");
           }
           return bean;
+        });
+  }
+
+  /**
+   * Holds a class that can be sorted and be a key, and whose {@code equals} overlooks the field
+   * that JSON loses.
+   */
+  private Shape contained(GeneratedContainer container) {
+    String name = prefix + classes++;
+    declare(
+        """
+        class %1$s implements Comparable<%1$s> {
+          private int id; public int getId() { return id; }
+          private int attempts; public int attempts() { return attempts; }
+          public boolean equals(Object o) { return o instanceof %1$s it && id == it.id; }
+          public int hashCode() { return id; }
+          public int compareTo(%1$s o) { return id - o.id; }
+          @JsonKey public String toString() { return "" + id; }
+          public static %1$s valueOf(String key) { var it = new %1$s(); it.id = Integer.parseInt(key); return it; } }""",
+        name);
+    return new Shape(
+        container.typeAround(name),
+        () -> {
+          List<Object> some = new ArrayList<>();
+          for (int id : random.ints(1 + below(5), 0, 40).distinct().toArray()) {
+            some.add(set(construct(name), "id", id));
+          }
+          if (risks(2)) {
+            set(pick(some), "attempts", 1);
+          }
+          Object all = container.around(some);
+          return container.hasOrder() ? all : collections.hashed(all);
         });
   }
 

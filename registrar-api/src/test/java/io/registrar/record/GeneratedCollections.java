@@ -37,7 +37,7 @@ record GeneratedCollections(GeneratedClasses draws, Set<Object> unordered) {
               "Collection<" + of + ">", () -> draws.below(2) == 0 ? some(part) : set(some(part)));
       // Unequal queues, or a list and a set, may come back as one element, which is refused.
       case 3 ->
-          of.matches(".*(Collection|Deque).*")
+          of.matches(".*(Collection|Deque|Queue).*")
               ? part
               : new Shape("Set<" + of + ">", () -> set(some(part)));
       case 4 ->
@@ -114,7 +114,7 @@ record GeneratedCollections(GeneratedClasses draws, Set<Object> unordered) {
     };
   }
 
-  private Object hashed(Object all) {
+  Object hashed(Object all) {
     unordered.add(all);
     return all;
   }

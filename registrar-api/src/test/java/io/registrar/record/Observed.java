@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
 /**
@@ -24,13 +25,22 @@ import java.util.regex.Pattern;
 record Observed(List<String> names, List<Observed> parts, boolean ordered) implements Serializable {
   @SuppressWarnings("JavaUtilDate")
   static Observed of(Object value, Set<Object> unordered) throws ReflectiveOperationException {
-    if (value == null || value.equals(Optional.empty())) {
+    if (value == null
+        || value.equals(Optional.empty())
+        || (value instanceof AtomicReference<?> holder && holder.get() == null)) {
       return leaf("absent");
     }
     String name = value.getClass().getName();
     List<Object> parts = new ArrayList<>();
     if (value instanceof Optional<?> some) {
       parts.add(some.orElseThrow());
+    } else if (value instanceof AtomicReference<?> holder) {
+      parts.add(holder.get());
+    } else if (value instanceof Map.Entry<?, ?> entry) {
+      name = "entry";
+      parts.addAll(Arrays.asList(entry.getKey(), entry.getValue()));
+    } else if (value instanceof Object[] all) {
+      parts.addAll(Arrays.asList(all));
     } else if (value instanceof Collection<?> all) {
       name = "elements";
       parts.addAll(all);

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 class WholeValueTest {
   private static final long FIRST_SEED = ThisRun.seed(1);
   private static final int SEEDS = ThisRun.cases(150, 1_500);
-  private static final int PUTS = 8;
 
   private record Acknowledged(String type, byte[] bytes, Observed put) implements Serializable {}
 
@@ -51,9 +50,11 @@ class WholeValueTest {
   void theNextLeaderGetsAllThatWasPut() throws Exception {
     Map<GeneratedClasses, Shape> tops = new LinkedHashMap<>();
     StringBuilder source = new StringBuilder();
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-      GeneratedClasses classes = new GeneratedClasses(seed, unordered);
-      tops.put(classes, classes.top());
+    List<GeneratedContainer> containers = List.of(GeneratedContainer.values());
+    for (int i = 0; i < containers.size() + SEEDS; i++) {
+      GeneratedClasses classes = new GeneratedClasses(FIRST_SEED + i, unordered);
+      tops.put(
+          classes, i < containers.size() ? classes.topAround(containers.get(i)) : classes.top());
       source.append(classes.source);
     }
     try (URLClassLoader loader = compile(source)) {
@@ -69,7 +70,7 @@ class WholeValueTest {
   private <V> void putSeveral(GeneratedClasses classes, Shape shape, Class<V> of) throws Exception {
     RecordType<V> type = RecordType.json("any", of, any -> "a");
     Records records = Records.EMPTY;
-    for (int i = 0; i < PUTS; i++) {
+    for (int i = 0; i < classes.puts; i++) {
       classes.mayLose = i % 2 == 1;
       classes.lossy = false;
       V value = of.cast(shape.values().call());
@@ -97,7 +98,8 @@ class WholeValueTest {
     Path file = directory.resolve("Generated.java");
     Files.writeString(
         file,
-        "import com.fasterxml.jackson.annotation.*; import java.util.*; public class Generated {\n"
+        "import com.fasterxml.jackson.annotation.*; import java.util.*;"
+            + " import java.util.concurrent.atomic.*; public class Generated {\n"
             + classes
             + "}");
     String classPath = System.getProperty("java.class.path");
