@@ -3,6 +3,7 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.junit.Ids;
 import io.registrar.fixture.junit.ThisRun;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.recovery.RegistrarSetup;
@@ -51,7 +52,7 @@ class GeneratedMigrationsTest {
 
   static {
     for (String kind : List.of("a", "b", "c", "d", "e", "f", "g", "h")) {
-      TYPES.put(kind, RecordType.json(kind, Item.class, it -> Integer.toString(it.number())));
+      TYPES.put(kind, RecordType.json(kind, Item.class, it -> Ids.of(it.number())));
     }
   }
 

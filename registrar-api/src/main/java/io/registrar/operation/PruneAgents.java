@@ -5,6 +5,7 @@ import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
+import io.registrar.spi.RecordKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,7 @@ public record PruneAgents(Set<String> unreachable, Set<String> gone)
   /** Returns the ids of the pruned agents, sorted. */
   @Override
   public List<String> perform(RegistryEdit edit) throws Refusal {
-    TreeSet<String> pruned = new TreeSet<>();
+    TreeSet<String> pruned = new TreeSet<>(RecordKey::compareIds);
     prune(edit, unreachable, AgentState.UNREACHABLE, pruned);
     prune(edit, gone, AgentState.GONE, pruned);
     edit.auditAll("agent pruned", Agent.TYPE, pruned, "");

@@ -2,10 +2,12 @@ package io.registrar.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Ids;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -37,7 +39,7 @@ class DifferingKeysTest {
   private Records changed(Records before, int ids, int changes) {
     Records after = before;
     for (int i = 0; i < changes; i++) {
-      RecordKey key = new RecordKey(KINDS.get(random.nextInt(3)), "n" + random.nextInt(ids));
+      RecordKey key = new RecordKey(KINDS.get(random.nextInt(3)), Ids.of(random.nextInt(ids)));
       byte[] value = {(byte) random.nextInt(2)};
       after =
           random.nextInt(4) == 0
@@ -53,7 +55,7 @@ class DifferingKeysTest {
             .map(StoredRecord::key)
             .filter(
                 key -> !Arrays.equals(one.bytes(key).orElse(null), other.bytes(key).orElse(null)))
-            .sorted()
+            .sorted(Comparator.comparing(RecordKey::kind).thenComparing(RecordKey::id, Ids.ORDER))
             .distinct()
             .toList();
     List<RecordKey> found = new ArrayList<>();

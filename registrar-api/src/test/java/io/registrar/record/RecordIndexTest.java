@@ -2,6 +2,7 @@ package io.registrar.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Ids;
 import io.registrar.fixture.junit.Search;
 import io.registrar.fixture.junit.ThisRun;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ class RecordIndexTest {
     List<Records> views = new ArrayList<>(List.of(Records.EMPTY));
     for (int step = 0; step < ThisRun.cases(300, 5_000); step++) {
       Records from = views.get(Math.max(0, views.size() - 1 - random.nextInt(21) / 20 * 7));
-      String id = Integer.toString(random.nextInt(step < 100 ? 2 : 400), 4);
+      String id = Ids.of(random.nextInt(step < 100 ? 2 : 400));
       Set<String> tags = Set.of("a" + random.nextInt(3), "b" + random.nextInt(200));
       views.add(
           random.nextInt(3) == 0 ? from.without(JOB.key(id)) : from.with(JOB, new Job(id, tags)));
@@ -83,8 +84,15 @@ class RecordIndexTest {
         assertThat(view.lookUp(byTag, tag))
             .as("seed %d, step %d", seed, step)
             .isEqualTo(view.all(JOB).filter(job -> job.tags().contains(tag)).toList());
+        assertThat(view.lookUpAfter(byTag, tag, id))
+            .as("seed %d, step %d", seed, step)
+            .isEqualTo(
+                view.lookUp(byTag, tag).stream()
+                    .filter(job -> Ids.ORDER.compare(job.id(), id) > 0)
+                    .toList());
       }
-      String prefix = id.substring(0, random.nextInt(id.length() + 1));
+      int letters = id.codePointCount(0, id.length());
+      String prefix = id.substring(0, id.offsetByCodePoints(0, random.nextInt(letters + 1)));
       assertThat(view.withPrefix(JOB, prefix).toList())
           .as("seed %d, step %d", seed, step)
           .isEqualTo(view.all(JOB).filter(job -> job.id().startsWith(prefix)).toList());

@@ -3,6 +3,7 @@ package io.registrar.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.junit.Ids;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.nio.charset.StandardCharsets;
@@ -23,10 +24,10 @@ class RecordsTest {
   @Test
   void aRandomHistoryGivesWhatAMapGives() {
     Random random = new Random(11);
-    TreeMap<String, Note> model = new TreeMap<>(RecordKey::compareIds);
+    TreeMap<String, Note> model = new TreeMap<>(Ids.ORDER);
     Records records = Records.EMPTY;
     for (int i = 0; i < 5_000; i++) {
-      String id = "n" + random.nextInt(300);
+      String id = Ids.of(random.nextInt(300));
       if (random.nextInt(3) == 0) {
         model.remove(id);
         records = records.without(NOTE.key(id));
@@ -35,6 +36,8 @@ class RecordsTest {
         model.put(id, note);
         records = records.with(NOTE, note);
       }
+      assertThat(records.after(NOTE, id).limit(3).toList())
+          .isEqualTo(model.tailMap(id, false).values().stream().limit(3).toList());
       if (i % 100 == 0) {
         assertSame(records, model);
       }
@@ -63,13 +66,13 @@ class RecordsTest {
       for (int i = random.nextInt(12); i > 0; i--) {
         before =
             before.with(
-                random.nextBoolean() ? NOTE : more, new Note("n" + random.nextInt(8), "before"));
+                random.nextBoolean() ? NOTE : more, new Note(Ids.of(random.nextInt(8)), "before"));
       }
       Records after = before;
       int changes = random.nextInt(6);
       for (int i = 0; i < changes; i++) {
         RecordType<Note> type = random.nextBoolean() ? NOTE : more;
-        String id = "n" + random.nextInt(8);
+        String id = Ids.of(random.nextInt(8));
         after =
             random.nextBoolean()
                 ? after.without(type.key(id))

@@ -3,6 +3,7 @@ package io.registrar.internal.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.junit.Ids;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
@@ -115,7 +116,7 @@ class EagerFeedTest {
   }
 
   private static RecordKey key(int id) {
-    return new RecordKey("note", "n" + id);
+    return new RecordKey("note", Ids.of(id));
   }
 
   private static ChangeEvent commit(long version) {

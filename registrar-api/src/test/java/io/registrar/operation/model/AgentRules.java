@@ -8,6 +8,7 @@ import static io.registrar.record.AgentState.REGISTERED;
 import static io.registrar.record.AgentState.UNREACHABLE;
 
 import io.registrar.Refusal;
+import io.registrar.fixture.junit.Ids;
 import io.registrar.operation.RegisterAgent.Result;
 import io.registrar.operation.RegisterAgent.Unknown;
 import io.registrar.operation.RegisterAgent.Welcome;
@@ -107,7 +108,7 @@ final class AgentRules {
 
   static Rule prune(Set<String> unreachable, Set<String> gone) {
     return world -> {
-      TreeSet<String> pruned = new TreeSet<>();
+      TreeSet<String> pruned = new TreeSet<>(Ids.ORDER);
       Stream.concat(unreachable.stream(), gone.stream())
           .filter(
               id ->

@@ -1,5 +1,6 @@
 package io.registrar.operation.model;
 
+import io.registrar.fixture.junit.Ids;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.AdmitFramework;
 import io.registrar.operation.AdmitResourceProvider;
@@ -50,7 +51,7 @@ import java.util.stream.Stream;
 
 /** Steps drawn from a seed, over so few ids that they meet each other in every state. */
 final class RandomSteps {
-  private static final List<String> AGENTS = List.of("a", "b", "b/eng");
+  private static final List<String> AGENTS = List.of(Ids.of(0), Ids.of(1), Ids.of(1) + "/eng");
   private static final List<String> HOSTS = List.of("h1", "h2", "h3");
   private static final List<String> ROLES = List.of("build", "eng/build", "ops");
   private static final List<String> NAMES = List.of("x", "y");

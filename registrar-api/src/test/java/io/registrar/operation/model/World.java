@@ -1,5 +1,6 @@
 package io.registrar.operation.model;
 
+import io.registrar.fixture.junit.Ids;
 import io.registrar.record.Agent;
 import io.registrar.record.Framework;
 import io.registrar.record.Machine;
@@ -15,13 +16,13 @@ import java.util.TreeMap;
 
 /** All records of the model, as maps from ids in ASCII, which sort as bytes do. */
 final class World {
-  final TreeMap<String, Agent> agents = new TreeMap<>();
-  final TreeMap<String, Machine> machines = new TreeMap<>();
-  final TreeMap<String, Quota> quotas = new TreeMap<>();
-  final TreeMap<String, Weight> weights = new TreeMap<>();
-  final TreeMap<String, Framework> frameworks = new TreeMap<>();
-  final TreeMap<String, ResourceProvider> providers = new TreeMap<>();
-  final TreeMap<String, Reservation> reservations = new TreeMap<>();
+  final TreeMap<String, Agent> agents = new TreeMap<>(Ids.ORDER);
+  final TreeMap<String, Machine> machines = new TreeMap<>(Ids.ORDER);
+  final TreeMap<String, Quota> quotas = new TreeMap<>(Ids.ORDER);
+  final TreeMap<String, Weight> weights = new TreeMap<>(Ids.ORDER);
+  final TreeMap<String, Framework> frameworks = new TreeMap<>(Ids.ORDER);
+  final TreeMap<String, ResourceProvider> providers = new TreeMap<>(Ids.ORDER);
+  final TreeMap<String, Reservation> reservations = new TreeMap<>(Ids.ORDER);
 
   /** A world of its own with the same records. */
   World copy() {

@@ -2,20 +2,24 @@ package io.registrar.admin.internal.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.fixture.junit.Ids;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PageTest {
-  private static final List<String> ALL = List.of("b", "d", "f", "h", "j");
+  private static final List<String> IDS = Ids.sorted(21);
+
+  /** Every other id, so that a page may also begin at one that is absent. */
+  private static final List<String> ALL =
+      IDS.stream().filter(id -> IDS.indexOf(id) % 2 == 1).toList();
 
   @Test
   void everyPageIsThePartOfTheListThatItsPlaceNames() {
-    for (int limit = 1; limit <= 6; limit++) {
-      for (char letter = 'a'; letter <= 'k'; letter++) {
-        String id = String.valueOf(letter);
-        int through = (int) ALL.stream().filter(it -> it.compareTo(id) <= 0).count();
-        int below = (int) ALL.stream().filter(it -> it.compareTo(id) < 0).count();
+    for (int limit = 1; limit <= ALL.size() + 1; limit++) {
+      for (String id : IDS) {
+        int through = (int) ALL.stream().filter(it -> Ids.ORDER.compare(it, id) <= 0).count();
+        int below = (int) ALL.stream().filter(it -> Ids.ORDER.compare(it, id) < 0).count();
         assertThat(Page.of(ALL.stream(), it -> it, Optional.of(id), Optional.empty(), limit))
             .isEqualTo(part(through, through + limit));
         assertThat(Page.of(ALL.stream(), it -> it, Optional.empty(), Optional.of(id), limit))

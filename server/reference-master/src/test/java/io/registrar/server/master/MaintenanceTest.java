@@ -3,7 +3,12 @@ package io.registrar.server.master;
 import static io.registrar.server.master.RunningMaster.AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.registrar.fixture.junit.Ids;
 import io.registrar.server.master.RunningMaster.Response;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,6 +86,16 @@ class MaintenanceTest {
     assertThat(down.json().at("/removedAgents/0").asText()).isEqualTo("a1");
     assertThat(down.json().at("/withoutAgents")).isEmpty();
     assertThat(master.get("/agents/a1").status()).isEqualTo(404);
+  }
+
+  @Test
+  void theRemovedAgentsAreListedInTheOrderOfTheirIds() {
+    List<String> ids = Ids.sorted(6);
+    ids.forEach(
+        id -> master.put("/agents/" + URLEncoder.encode(id, StandardCharsets.UTF_8), AGENT));
+    schedule("default", "h1");
+    Response down = master.post("/machine/down", machines("h1"));
+    assertThat(down.json().at("/removedAgents")).map(JsonNode::asText).isEqualTo(ids);
   }
 
   @Test
