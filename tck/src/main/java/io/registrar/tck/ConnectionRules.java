@@ -37,8 +37,9 @@ interface ConnectionRules extends RuleGroup {
       lookAt =
           "an epoch that is raised without a condition, or taken for its own after a lost reply; records that are read before the fence")
   default void rule_3_4_anAcquireIsSafeAtEveryExchange() throws Exception {
-    enumerate(
-        "acquires", SpiCall.FIRST_ACQUIRE.to(SpiCall.ACQUIRE_PAGES), EnumSet.allOf(Fate.class));
+    Set<SpiCall> calls = SpiCall.FIRST_ACQUIRE.to(SpiCall.ACQUIRE_PAGES);
+    addIfElecting(calls, SpiCall.ACQUIRE_UNDER_LEASE);
+    enumerate("acquires", calls, EnumSet.allOf(Fate.class));
   }
 
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -48,7 +49,9 @@ interface ConnectionRules extends RuleGroup {
           "a confirm that meets a network fault returns only for the latest session, and ends no other",
       lookAt = "errors that are taken for a yes, or for a fence")
   default void rule_3_5_aConfirmIsTrueAtEveryExchange() throws Exception {
-    enumerate("confirms", SpiCall.CONFIRM.to(SpiCall.CONFIRM_FENCED), EnumSet.allOf(Fate.class));
+    Set<SpiCall> calls = SpiCall.CONFIRM.to(SpiCall.CONFIRM_FENCED);
+    addIfElecting(calls, SpiCall.CONFIRM_FENCED_UNDER_LEASE);
+    enumerate("confirms", calls, EnumSet.allOf(Fate.class));
   }
 
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -103,12 +106,9 @@ interface ConnectionRules extends RuleGroup {
       lookAt =
           "a registry that is created without a condition, or left half made; an open that resets a guard; an open or a close that tidies up after a commit")
   default void rule_6_2_openingAndClosingAreHarmlessAtEveryExchange() throws Exception {
-    underTest().offeredConnection();
     Set<SpiCall> calls = SpiCall.OPEN.to(SpiCall.SESSION_CLOSE);
     calls.addAll(Set.of(SpiCall.ACQUIRE, SpiCall.COMMIT, SpiCall.COMMIT_MANY_KEYS));
-    if (underTest().openUnwrapped().capabilities().contains(Capability.ELECTION)) {
-      calls.add(SpiCall.CAMPAIGN_IN_VAIN);
-    }
+    addIfElecting(calls, SpiCall.CAMPAIGN_IN_VAIN);
     enumerate("opens and closes", calls, EnumSet.allOf(Fate.class));
   }
 
@@ -201,6 +201,13 @@ interface ConnectionRules extends RuleGroup {
       throw new NotApplicable("open succeeds without reaching the engine");
     }
     underTest().found("opens that failed at the network", Integer.toString(failed));
+  }
+
+  private void addIfElecting(Set<SpiCall> calls, SpiCall call) throws Exception {
+    underTest().offeredConnection();
+    if (underTest().openUnwrapped().capabilities().contains(Capability.ELECTION)) {
+      calls.add(call);
+    }
   }
 
   private ProxiedEngine proxiedEngine(Optional<WatchedErrorReply> errors) throws Exception {

@@ -13,6 +13,7 @@ import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
 import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.tck.history.PatientOpen;
+import io.registrar.tck.history.TroubleReports;
 import io.registrar.tck.network.HookFailed;
 import java.time.Duration;
 import java.util.Optional;
@@ -93,8 +94,15 @@ interface CutOffRules extends RuleGroup {
       proxy.hold(Direction.TO_CLIENT);
       Optional<ElectedCandidate> won = ElectedCandidate.within(LONGEST_LEASE, direct, SECOND);
       boolean knows = won.isEmpty() || first.leadership().awaitEnd(Deadline.scaled(LONGEST_LEASE));
+      boolean ended = won.isPresent() && knows;
+      if (ended) {
+        TroubleReports.askWhyLost(first.leadership(), "while the engine is silent");
+      }
       proxy.heal();
       won.ifPresent(ElectedCandidate::close);
+      if (ended) {
+        TroubleReports.askWhyLost(first.leadership(), "after the engine was silent");
+      }
       TooLate.unless(knows, () -> "a leader whose engine is silent was replaced, and leads on");
       return won.isPresent();
     }

@@ -3,7 +3,6 @@ package io.registrar.tck;
 import static io.registrar.tck.RegistryUnderTest.commit;
 import static io.registrar.tck.RegistryUnderTest.lead;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.registrar.spi.Candidate;
@@ -12,6 +11,7 @@ import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.FileDamage;
+import io.registrar.tck.history.TroubleReports;
 import io.registrar.tck.network.HookFailed;
 import io.registrar.testing.ForwardingStorage;
 import java.io.IOException;
@@ -27,8 +27,11 @@ interface DiagnosisRules extends RuleGroup {
   @Rule(
       value = "11",
       expects =
-          "deletedFile() is empty while no file was deleted, and does not throw after close()",
-      lookAt = "Storage.deletedFile(): files that the engine creates late, renames or compacts")
+          "deletedFile() is empty while no file was deleted, and whyUnwritable() while a commit"
+              + " would succeed, also after a refused one; neither throws after close()",
+      lookAt =
+          "Storage.deletedFile(): files that the engine creates late, renames or compacts;"
+              + " Storage.whyUnwritable(): a failure that is remembered")
   default void rule_11_aHealthyStorageReportsNoDeletedFile() throws Exception {
     Storage storage = underTest().open();
     assertEquals(Optional.empty(), storage.deletedFile(), "deletedFile() of a new registry");
@@ -38,8 +41,12 @@ interface DiagnosisRules extends RuleGroup {
       assertEquals(Optional.empty(), storage.deletedFile(), "deletedFile() after a commit");
       assertEquals(Optional.empty(), storage.whyUnwritable(), "whyUnwritable() after a commit");
     }
+    lead(storage);
+    ExpectedFailures.fencedCommit(session, "a commit of a fenced session");
+    TroubleReports.mustClear(storage, "after the commit of a fenced session");
     storage.close();
     storage.deletedFile();
+    storage.whyUnwritable();
   }
 
   @Rule(
@@ -59,6 +66,7 @@ interface DiagnosisRules extends RuleGroup {
     commit(lead(storage), Samples.put("a", "in a file"));
     assertEquals(Optional.empty(), storage.deletedFile(), "deletedFile() before the deletion");
     deleteFilesBelow(directory);
+    TroubleReports.askForWords(storage, "after the files were deleted");
     // A wrapper has the method even if the storage inside it has not.
     boolean wraps = implementer == ForwardingStorage.class || Proxy.isProxyClass(implementer);
     if (wraps && storage.deletedFile().isEmpty()) {
@@ -82,7 +90,7 @@ interface DiagnosisRules extends RuleGroup {
     Leadership won = ElectedCandidate.of(storage.election(), candidate).leadership();
     for (Runnable end : List.<Runnable>of(won::resign, storage::close)) {
       end.run();
-      assertFalse(won.whyLost().filter(String::isBlank).isPresent(), "whyLost() is blank");
+      TroubleReports.askWhyLost(won, "after a resignation");
     }
   }
 

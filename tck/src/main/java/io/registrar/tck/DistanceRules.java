@@ -23,7 +23,11 @@ interface DistanceRules extends RuleGroup {
           "epochs that pass through an int, a short or a double, in memory, in a column or in JSON,"
               + " and differences that overflow")
   default void rule_3_2_theFenceHoldsBetweenEpochsFarApart() throws Exception {
-    Storage storage = underTest().open();
+    underTest().alsoUnderLease(this::theFenceHoldsBetweenEpochsFarApart);
+  }
+
+  private void theFenceHoldsBetweenEpochsFarApart(RegistryUnderTest registry) throws Exception {
+    Storage storage = registry.open();
     StorageSession old = RegistryUnderTest.lead(storage);
     RegistryContents state =
         RegistryContents.EMPTY.afterCommitting(old, Samples.put("a", "before"));
@@ -43,7 +47,7 @@ interface DistanceRules extends RuleGroup {
         old = later;
       }
     }
-    mustGoOnAfterARestart(storage, old.epoch(), state);
+    mustGoOnAfterARestart(registry, storage, old.epoch(), state);
   }
 
   private static void mustBeFenced(StorageSession old, StorageSession later) {
@@ -81,16 +85,17 @@ interface DistanceRules extends RuleGroup {
         RegistryUnderTest.read(storage).mustBe(state, "one commit later");
       }
     }
-    mustGoOnAfterARestart(storage, session.epoch(), state);
+    mustGoOnAfterARestart(underTest(), storage, session.epoch(), state);
   }
 
-  private void mustGoOnAfterARestart(Storage storage, long epoch, RegistryContents state)
+  private static void mustGoOnAfterARestart(
+      RegistryUnderTest registry, Storage storage, long epoch, RegistryContents state)
       throws StorageException {
     if (!storage.capabilities().contains(Capability.DURABLE)) {
       return;
     }
     storage.close();
-    Storage again = underTest().open();
+    Storage again = registry.open();
     Assertions.assertEquals(epoch, RegistryUnderTest.readEpoch(again), "the epoch after a restart");
     RegistryUnderTest.read(again).mustBe(state, "after a restart");
     StorageSession session = RegistryUnderTest.lead(again);

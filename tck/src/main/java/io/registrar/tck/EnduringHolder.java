@@ -8,7 +8,9 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.OutcomeRules.Outcome;
+import io.registrar.tck.history.TroubleReports;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +54,23 @@ final class EnduringHolder {
     Outcome outcome = commit(held, n);
     OutcomeRules.mustBeInTime("commit", timeout, began);
     tell(n, outcome);
+    TroubleReports.ask(storage, "after batch " + n + " was told " + outcome);
     verify("right after batch " + n + " was told " + outcome);
     return outcome;
+  }
+
+  /**
+   * Once the fault is over, checks that the storage stops reporting it. A storage may keep failing
+   * until it is reopened, so only a commit that succeeds proves a report wrong.
+   */
+  void mustSeeTheFaultGone(String when) throws StorageException {
+    if (TroubleReports.lingering(storage, when).isEmpty() || (session == null && lead() == null)) {
+      return;
+    }
+    Optional<String> why = TroubleReports.ask(storage, when);
+    if (why.isPresent() && commitNext() == Outcome.COMMITTED) {
+      throw TroubleReports.outdated(why.get(), when);
+    }
   }
 
   private Outcome commit(StorageSession held, int n) throws StorageException {

@@ -15,9 +15,9 @@ import java.util.List;
  * [Internal] Runs an {@link EnduringHolder} in a separate process, because a failing engine may
  * crash its process. Reads one command per line: {@code until-one-fails} (commits until one does,
  * with a time limit), {@code try COUNT} (that many more commits, whatever their outcome), {@code
- * close}. Prints {@code told} with each batch's number and outcome, twice if that was unknown;
- * {@code done} after each command; and {@code broken} with the reason on a contract violation.
- * Exits at the end of its input.
+ * has-room} (checks that the storage stops reporting trouble), {@code close}. Prints {@code told}
+ * with each batch's number and outcome, twice if that was unknown; {@code done} after each command;
+ * and {@code broken} with the reason on a contract violation. Exits at the end of its input.
  *
  * @hidden
  */
@@ -63,6 +63,7 @@ public final class EnduringProcess {
       switch (command[0]) {
         case "until-one-fails" -> untilOneFails();
         case "try" -> tryMore(Integer.parseInt(command[1]));
+        case "has-room" -> holder.mustSeeTheFaultGone("after the disk had room again");
         case "close" -> storage.close();
         default -> throw new IllegalArgumentException("no command: " + command[0]);
       }

@@ -9,14 +9,21 @@ import io.registrar.spi.StorageSession;
 import java.util.List;
 import org.junit.jupiter.api.Assertions;
 
-/** Rules 3.1 to 3.3 and 3.5: epochs, and what a fenced session can no longer do. */
+/**
+ * Rules 3.1 to 3.3 and 3.5: epochs, and what a fenced session can no longer do, whether or not its
+ * storage holds the election's lease.
+ */
 interface FencingRules extends RuleGroup {
   @Rule(
       value = "3.1",
       expects = "every acquire gives a greater epoch, under the same owner name too",
       lookAt = "acquires that recognise their owner, or give back a session that is still held")
   default void rule_3_1_everyAcquireGivesAGreaterEpoch() throws Exception {
-    Storage storage = underTest().open();
+    underTest().alsoUnderLease(this::everyAcquireGivesAGreaterEpoch);
+  }
+
+  private void everyAcquireGivesAGreaterEpoch(RegistryUnderTest registry) throws Exception {
+    Storage storage = registry.open();
     long epoch = 0;
     for (int i = 0; i < 10; i++) {
       String owner = i % 3 == 0 ? "another" : "same";
@@ -43,7 +50,11 @@ interface FencingRules extends RuleGroup {
       expects = "the epoch is greater than the floor's, and a floor below is no step back",
       lookAt = "acquire's floor")
   default void rule_3_1_theEpochExceedsTheFloor() throws Exception {
-    Storage storage = underTest().open();
+    underTest().alsoUnderLease(this::theEpochExceedsTheFloor);
+  }
+
+  private void theEpochExceedsTheFloor(RegistryUnderTest registry) throws Exception {
+    Storage storage = registry.open();
     long floor = 5_000_000_000L;
     StorageSession above = storage.acquire("tck", new Floor(floor, 0), RegistryUnderTest.timeout());
     Assertions.assertTrue(above.epoch() > floor, () -> above.epoch() + " for the floor " + floor);
@@ -62,9 +73,13 @@ interface FencingRules extends RuleGroup {
               + " close()")
   default void rule_3_1_epochsGoOnAfterARestart() throws Exception {
     underTest().requires(Capability.DURABLE, "nothing outlives the process");
+    underTest().alsoUnderLease(this::epochsGoOnAfterARestart);
+  }
+
+  private void epochsGoOnAfterARestart(RegistryUnderTest registry) throws Exception {
     long epoch = 0;
     for (int life = 0; life < 6; life++) {
-      try (Storage storage = underTest().target().openSteadily()) {
+      try (Storage storage = registry.open()) {
         Assertions.assertEquals(
             epoch, RegistryUnderTest.readEpoch(storage), "the epoch after a restart");
         StorageSession session = RegistryUnderTest.lead(storage);
@@ -91,7 +106,11 @@ interface FencingRules extends RuleGroup {
           "the check of the epoch inside the commit's atomic step, and every way around that step:"
               + " repeated batches, batches without a change, deletes, the header, large batches")
   default void rule_3_2_aFencedSessionCannotCommit() throws Exception {
-    List<Storage> openings = openings();
+    underTest().alsoUnderLease(this::aFencedSessionCannotCommit);
+  }
+
+  private void aFencedSessionCannotCommit(RegistryUnderTest registry) throws Exception {
+    List<Storage> openings = openings(registry);
     StorageSession old = RegistryUnderTest.lead(openings.get(0));
     RegistryContents state = RegistryContents.EMPTY;
     int turn = 0;
@@ -100,7 +119,7 @@ interface FencingRules extends RuleGroup {
         turn++;
         Batch own = Samples.puts(3, "own " + turn);
         state = state.afterCommitting(old, own);
-        StorageSession later = RegistryUnderTest.lead(openings.get(turn % openings.size()));
+        StorageSession later = RegistryUnderTest.lead(successor(registry, openings, turn));
         Batch latest = own;
         if (written) {
           latest = Samples.put("n1", "later " + turn);
@@ -112,17 +131,22 @@ interface FencingRules extends RuleGroup {
         ExpectedFailures.refused(
             FencedException.class, what, () -> RegistryUnderTest.commit(fenced, late));
         RegistryUnderTest.read(openings.get(0)).mustBe(state, "after " + what);
-        old = later;
+        old = registry.isUnderLease() ? RegistryUnderTest.lead(openings.get(0)) : later;
       }
     }
   }
 
   /** Two instances if the storage is shared: fencing must work across instances. */
-  private List<Storage> openings() throws Exception {
-    Storage first = underTest().open();
+  private static List<Storage> openings(RegistryUnderTest registry) throws Exception {
+    Storage first = registry.open();
     return first.capabilities().contains(Capability.SHARED)
-        ? List.of(first, underTest().open())
+        ? List.of(first, registry.openRival())
         : List.of(first);
+  }
+
+  /** The instances take turns, but a lease holder is always replaced from the other one. */
+  private static Storage successor(RegistryUnderTest registry, List<Storage> openings, int turn) {
+    return openings.get(registry.isUnderLease() ? openings.size() - 1 : turn % openings.size());
   }
 
   @Rule(
@@ -130,7 +154,11 @@ interface FencingRules extends RuleGroup {
       expects = "an earlier session stays fenced after the later one has closed",
       lookAt = "a fence that is the later session's, and goes with it")
   default void rule_3_2_theFenceOutlivesTheLaterSession() throws Exception {
-    Storage storage = underTest().open();
+    underTest().alsoUnderLease(this::theFenceOutlivesTheLaterSession);
+  }
+
+  private void theFenceOutlivesTheLaterSession(RegistryUnderTest registry) throws Exception {
+    Storage storage = registry.open();
     for (boolean written : new boolean[] {false, true}) {
       StorageSession old = RegistryUnderTest.lead(storage);
       RegistryUnderTest.commit(old, Samples.put("a", "old"));
@@ -151,7 +179,11 @@ interface FencingRules extends RuleGroup {
       expects = "a fenced session fails with FencedException from its next call on, for good",
       lookAt = "fenced sessions that work again, or change to another exception")
   default void rule_3_3_aFencedSessionStaysFenced() throws Exception {
-    Storage storage = underTest().open();
+    underTest().alsoUnderLease(this::aFencedSessionStaysFenced);
+  }
+
+  private void aFencedSessionStaysFenced(RegistryUnderTest registry) throws Exception {
+    Storage storage = registry.open();
     StorageSession old = RegistryUnderTest.lead(storage);
     StorageSession idle = RegistryUnderTest.lead(storage);
     StorageSession latest = RegistryUnderTest.lead(storage);
@@ -170,7 +202,11 @@ interface FencingRules extends RuleGroup {
       expects = "confirm says that the session is the latest, and writes no record and no version",
       lookAt = "confirms that commit something, or that do not ask the engine")
   default void rule_3_5_confirmWritesNothing() throws Exception {
-    Storage storage = underTest().open();
+    underTest().alsoUnderLease(this::confirmWritesNothing);
+  }
+
+  private void confirmWritesNothing(RegistryUnderTest registry) throws Exception {
+    Storage storage = registry.open();
     StorageSession session = RegistryUnderTest.lead(storage);
     session.confirm(RegistryUnderTest.timeout());
     RegistryUnderTest.commit(session, Samples.put("a", "1"));
@@ -186,18 +222,22 @@ interface FencingRules extends RuleGroup {
   @Rule(
       value = "3.5",
       expects = "confirm fails once another has acquired, however shortly after an own commit",
-      lookAt = "a commit or a confirm that is remembered, and answers the next confirm")
+      lookAt = "a remembered commit or confirm, or a lease, that answers in place of the engine")
   default void rule_3_5_confirmRightAfterAnOwnCommitAsksAgain() throws Exception {
-    List<Storage> openings = openings();
+    underTest().alsoUnderLease(this::confirmRightAfterAnOwnCommitAsksAgain);
+  }
+
+  private void confirmRightAfterAnOwnCommitAsksAgain(RegistryUnderTest registry) throws Exception {
+    List<Storage> openings = openings(registry);
     StorageSession old = RegistryUnderTest.lead(openings.get(0));
     for (int n = 1; n <= 10; n++) {
       RegistryUnderTest.commit(old, Samples.put("a", "" + n));
       if (n % 2 == 0) {
         old.confirm(RegistryUnderTest.timeout());
       }
-      StorageSession later = RegistryUnderTest.lead(openings.get(n % openings.size()));
+      StorageSession later = RegistryUnderTest.lead(successor(registry, openings, n));
       ExpectedFailures.fencedConfirm(old, "confirm, once another has acquired");
-      old = later;
+      old = registry.isUnderLease() ? RegistryUnderTest.lead(openings.get(0)) : later;
     }
   }
 }

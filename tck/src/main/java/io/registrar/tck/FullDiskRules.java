@@ -28,7 +28,7 @@ interface FullDiskRules extends RuleGroup {
           "on a full disk commits fail cleanly, the process lives, and its session goes on or ends"
               + " as it was told; once there is room, after reopening at the latest, the storage"
               + " works again with all that was acknowledged, and with nothing that was told as"
-              + " without effect",
+              + " without effect; whyUnwritable() is empty before a commit succeeds again",
       lookAt =
           "what a failed write leaves behind, in memory and at the end of a file, where the next"
               + " one follows it; writes through a memory map (SIGBUS); the reserve")
@@ -46,9 +46,11 @@ interface FullDiskRules extends RuleGroup {
         Assertions.assertNotEquals(Outcome.COMMITTED, refusal, "a commit on a full disk");
         endure(child, outcomes, "try " + TRIES);
         disk.makeRoom();
+        endure(child, outcomes, "has-room");
         disk.fillUntilFree(A_LITTLE_ROOM);
         endure(child, outcomes, "try " + TRIES);
         disk.makeRoom();
+        endure(child, outcomes, "has-room");
         endure(child, outcomes, "try " + TRIES);
         FileDamage.copyTree(disk.directory(), asKilled);
         endure(child, outcomes, "close");

@@ -11,8 +11,11 @@ import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.TooLate;
+import io.registrar.tck.history.TroubleReports;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assertions;
 
@@ -181,10 +184,15 @@ interface OutcomeRules extends RuleGroup {
     Markers markers = new Markers(10);
     StorageSession session = RegistryUnderTest.lead(storage);
     long version = 0;
+    Set<Outcome> seen = EnumSet.noneOf(Outcome.class);
     for (int n = 1; n <= attempts; n++) {
       Outcome told = attempt.make(session, n);
       if (told == Outcome.UNKNOWN) {
         session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
+      }
+      // Once for each outcome, because a storage may take seconds to clear its report.
+      if (seen.add(told)) {
+        TroubleReports.mustClear(storage, "after a commit that was told " + told);
       }
       RegistryContents state =
           told == Outcome.UNKNOWN

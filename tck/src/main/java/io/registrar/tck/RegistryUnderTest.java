@@ -53,6 +53,13 @@ final class RegistryUnderTest {
   private final Map<String, String> findings = new ConcurrentSkipListMap<>();
   private @org.jspecify.annotations.Nullable StorageTarget target;
   private Function<Storage, Object> view = storage -> storage;
+  private boolean underLease;
+
+  /** The body of a rule. */
+  @FunctionalInterface
+  interface Check {
+    void on(RegistryUnderTest registry) throws Exception;
+  }
 
   RegistryUnderTest(Function<Path, StorageTarget> targets, Faults faults, Path directory) {
     this.targets = targets;
@@ -119,16 +126,47 @@ final class RegistryUnderTest {
   }
 
   Storage open(StorageTarget which) throws StorageException {
-    return keep(which, new SteadyStorage(viewed(which)));
+    Storage own = PatientOpen.of(which);
+    return keep(which, new SteadyStorage(viewed(which, underLease ? new LeasedStorage(own) : own)));
+  }
+
+  /** As {@link #open()}, but the storage never campaigns. */
+  Storage openRival() throws StorageException {
+    return keep(target(), new SteadyStorage(viewed(target(), PatientOpen.of(target()))));
+  }
+
+  /**
+   * Runs a check on this registry. If there is an election, closes it and repeats the check on a
+   * fresh one, where {@link #open} gives a {@link LeasedStorage}.
+   */
+  void alsoUnderLease(Check check) throws Exception {
+    check.on(this);
+    if (!capabilities().contains(Capability.ELECTION)) {
+      return;
+    }
+    close();
+    RegistryUnderTest leased = new RegistryUnderTest(targets, faults, directory("leased"));
+    leased.underLease = true;
+    try {
+      check.on(leased);
+    } catch (StorageException | AssertionError e) {
+      throw new AssertionError("after the storage had won the election's lease: " + e, e);
+    } finally {
+      leased.close();
+    }
+  }
+
+  boolean isUnderLease() {
+    return underLease;
   }
 
   /** Opens the registry for rules about failed commits; commits are not retried. */
   RetryingStorage openBare() throws StorageException {
-    return keep(target(), viewed(target()));
+    return keep(target(), viewed(target(), PatientOpen.of(target())));
   }
 
-  private RetryingStorage viewed(StorageTarget which) throws StorageException {
-    return new RetryingStorage((Storage) view.apply(PatientOpen.of(which)), CommitTrail.of(which));
+  private RetryingStorage viewed(StorageTarget which, Storage own) {
+    return new RetryingStorage((Storage) view.apply(own), CommitTrail.of(which));
   }
 
   /** A fresh registry that is called through a view; the caller closes it. */

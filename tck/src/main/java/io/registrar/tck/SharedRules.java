@@ -27,9 +27,15 @@ interface SharedRules extends RuleGroup {
     Storage storage = underTest().open();
     StoppedHolders stopped =
         new StoppedHolders(RegistryUnderTest.timeout(), () -> RegistryUnderTest.lead(storage));
-    for (int round = 0; round < 3 || stopped.needAnother(); round++) {
+    boolean elects = storage.capabilities().contains(Capability.ELECTION);
+    for (int round = 0; round < (elects ? 4 : 3) || stopped.needAnother(); round++) {
       try (ChildJvm holder = underTest().child()) {
         int from = Markers.in(RegistryUnderTest.read(storage)).size() + 1;
+        TargetProcess.tell(holder, "open", "opened");
+        // The lease comes last, because it may outlive its holder.
+        if (elects && round >= 3) {
+          TargetProcess.tell(holder, "campaign", "leads");
+        }
         startStreaming(holder, from);
         holder.stop();
         StorageSession later = stopped.takeOver(holder::resume).orElse(null);
@@ -68,10 +74,14 @@ interface SharedRules extends RuleGroup {
               + " close() gives back")
   default void rule_3_2_theFenceOutlivesTheLaterProcess() throws Exception {
     underTest().requires(Capability.SHARED, "one process alone has the registry");
-    Storage storage = underTest().open();
+    underTest().alsoUnderLease(this::theFenceOutlivesTheLaterProcess);
+  }
+
+  private void theFenceOutlivesTheLaterProcess(RegistryUnderTest registry) throws Exception {
+    Storage storage = registry.open();
     Markers markers = new Markers(TargetProcess.SHARED_RECORDS);
     int last = 0;
-    try (ChildJvm later = underTest().child()) {
+    try (ChildJvm later = registry.child()) {
       for (String end : List.of("release, close", "commit, release, close", "close", "kill")) {
         StorageSession old = RegistryUnderTest.lead(storage);
         RegistryUnderTest.commit(old, markers.batch(++last));
@@ -171,6 +181,7 @@ interface SharedRules extends RuleGroup {
       lookAt = "the atomic step of acquire and of commit: check and write must be one")
   default void rule_3_4_twoProcessesRaceToAcquireAndCommit() throws Exception {
     underTest().requires(Capability.SHARED, "one process alone has the registry");
+    boolean elects = underTest().capabilities().contains(Capability.ELECTION);
     int each = 0;
     boolean met = false;
     SortedMap<Long, Integer> acknowledged = new TreeMap<>();
@@ -183,12 +194,14 @@ interface SharedRules extends RuleGroup {
       mustFence(odd, even);
       // One process may finish before the other begins, and the race is then run again.
       while (!met && each < 200) {
-        odd.send("race " + (2 * each + 1) + " 40");
-        even.send("race " + (2 * each + 2) + " 40");
-        for (ChildJvm child : List.of(odd, even)) {
-          met |= collect(child, acknowledged);
-        }
+        met = race(odd, even, each, 40, acknowledged);
         each += 40;
+      }
+      if (elects) {
+        TargetProcess.tell(odd, "campaign", "leads");
+        mustFence(even, odd);
+        met |= race(odd, even, each, 10, acknowledged);
+        each += 10;
       }
     }
     RegistryContents state = RegistryUnderTest.read(underTest().open());
@@ -204,6 +217,16 @@ interface SharedRules extends RuleGroup {
     if (!met) {
       throw NotApplicable.notDecided("neither process ever overtook the other");
     }
+  }
+
+  /** Has each process commit {@code count} more batches; returns whether one was overtaken. */
+  private static boolean race(
+      ChildJvm odd, ChildJvm even, int done, int count, Map<Long, Integer> acknowledged)
+      throws Exception {
+    odd.send("race " + (2 * done + 1) + " " + count);
+    even.send("race " + (2 * done + 2) + " " + count);
+    boolean oddOvertaken = collect(odd, acknowledged);
+    return collect(even, acknowledged) || oddOvertaken;
   }
 
   /** Forces the order of the two acquires, which a race might never produce. */
@@ -237,7 +260,6 @@ interface SharedRules extends RuleGroup {
   }
 
   private static void startStreaming(ChildJvm holder, int from) throws Exception {
-    TargetProcess.tell(holder, "open", "opened");
     TargetProcess.tell(holder, "acquire", "acquired");
     holder.send("hold " + from);
     for (int n = from; n < from + 10; n++) {

@@ -19,7 +19,11 @@ interface TakeoverRules extends RuleGroup {
           "of a session that commits all the time, nothing takes effect after a later acquire",
       lookAt = "commits that check the epoch first and write afterwards")
   default void rule_3_2_commitsInFlightDoNotOutliveTheFence() throws Exception {
-    Storage storage = underTest().open();
+    underTest().alsoUnderLease(this::commitsInFlightDoNotOutliveTheFence);
+  }
+
+  private void commitsInFlightDoNotOutliveTheFence(RegistryUnderTest registry) throws Exception {
+    Storage storage = registry.open();
     Markers markers = new Markers(10);
     int last = 0;
     try (Workers workers = new Workers()) {
@@ -47,7 +51,11 @@ interface TakeoverRules extends RuleGroup {
       expects = "of concurrent acquires at most one session lives, and it has the greatest epoch",
       lookAt = "two acquires that read the same epoch, and both write the next")
   default void rule_3_4_ofConcurrentAcquiresTheLatestWins() throws Exception {
-    Storage storage = underTest().open();
+    underTest().alsoUnderLease(this::ofConcurrentAcquiresTheLatestWins);
+  }
+
+  private void ofConcurrentAcquiresTheLatestWins(RegistryUnderTest registry) throws Exception {
+    Storage storage = registry.open();
     Occurrences met = new Occurrences();
     for (int round = 0; round < 10 || met.areTooFew(); round++) {
       TreeMap<Long, StorageSession> sessions = acquireTogether(storage, 6, met);

@@ -1,9 +1,12 @@
 package io.registrar.tck;
 
+import io.registrar.spi.Batch;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.ElectingPlainStorage;
+import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainStorage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +28,28 @@ final class BrokenDiagnoses {
     @Override
     public synchronized Optional<Path> deletedFile() {
       return Optional.of(Path.of("first-commit")).filter(it -> version == 0);
+    }
+  }
+
+  /** Reports the last write that failed until a commit succeeds. */
+  public static class RepeatsItsLastFailure extends PlainStorage {
+    private volatile Optional<String> failure = Optional.empty();
+
+    @Override
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      try {
+        long made = super.commit(by, batch);
+        failure = Optional.empty();
+        return made;
+      } catch (UnavailableException e) {
+        failure = Optional.of(e.getMessage());
+        throw e;
+      }
+    }
+
+    @Override
+    public Optional<String> whyUnwritable() {
+      return failure;
     }
   }
 

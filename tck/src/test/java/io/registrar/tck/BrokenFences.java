@@ -1,12 +1,16 @@
 package io.registrar.tck;
 
+import io.registrar.disk.internal.OwnerFile;
 import io.registrar.spi.Batch;
+import io.registrar.spi.Candidate;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
+import io.registrar.spi.Leadership;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
+import io.registrar.tck.plain.ElectingPlainStorage;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
@@ -16,6 +20,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Storages whose fencing fails only in special cases. */
@@ -201,6 +206,36 @@ final class BrokenFences {
       }
       open = false;
       super.close();
+    }
+  }
+
+  /** Confirms without asking for as long as it holds the election's lease. */
+  public static class ConfirmsFromItsLease extends ElectingPlainStorage {
+    private volatile boolean leads;
+
+    @Override
+    protected Optional<Leadership> tryToLead(Candidate candidate) throws StorageException {
+      Optional<Leadership> won = super.tryToLead(candidate);
+      if (won.isPresent()) {
+        leads = true;
+      }
+      return won;
+    }
+
+    @Override
+    protected void giveBack(OwnerFile lease) throws IOException {
+      leads = false;
+      super.giveBack(lease);
+    }
+
+    @Override
+    protected synchronized void confirm(PlainSession by) throws StorageException {
+      if (leads) {
+        requireOpen();
+        requireLatest(by);
+      } else {
+        super.confirm(by);
+      }
     }
   }
 }

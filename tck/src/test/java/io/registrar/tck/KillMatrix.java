@@ -98,6 +98,7 @@ final class KillMatrix {
     add("3.5", BrokenSessions.ConfirmsByCommitting.class, "confirm uses up a version");
     add("3.5", BrokenOutcomes.ConfirmsWithoutAsking.class, "confirm always says yes");
     add("3.5", BrokenFences.ConfirmsFromItsLastCommit.class, "trusts its last commit for 250 ms");
+    add("3.5", BrokenFences.ConfirmsFromItsLease.class, "does not ask while it holds the lease");
     add("4.1", BrokenOutcomes.AcquiresOneCommitBehind.class, "the snapshot lacks the last commit");
     add("4.2", BrokenRecords.ReadsFromItsOwnMemory.class, "a cache, stale after another process");
     add("4.2", BrokenRecords.CachesTheHead.class, "readHead is stale after another process");
@@ -202,6 +203,7 @@ final class KillMatrix {
     add("7.3", BrokenSessions.SwallowsTheErrorsOfTheDisk.class, "disk errors are only logged");
     add("7.3", BrokenErrors.WritesTheFailedWithTheNext.class, "a failed batch is written later");
     add("7.3", BrokenErrors.TakesBackPutsAlone.class, "a failed commit's deletes stay");
+    add("7.3", BrokenDiagnoses.RepeatsItsLastFailure.class, "unwritable until a commit succeeds");
     add(
         "8.3",
         BrokenMoments.LeadsUnnamedAfterAWait.class,

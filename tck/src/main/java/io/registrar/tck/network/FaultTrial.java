@@ -21,6 +21,9 @@ final class FaultTrial {
   /** For how long a waiting feed gets no commit. */
   private static final Duration QUIET = TrialScript.SHORT_TIMEOUT.dividedBy(8);
 
+  /** For how long a fault is kept up so that the storage can be asked about it. */
+  private static final Duration ANSWER_FROM_MEMORY = TrialScript.SHORT_TIMEOUT.dividedBy(20);
+
   /** The result of a trial. {@link Trials} records rule violations separately. */
   enum Result {
     /** The fault was injected as planned, and all checks passed. */
@@ -137,6 +140,9 @@ final class FaultTrial {
           script.timeout().plus(ObservedRegistry.MARGIN).plus(TrialScript.SHORT_TIMEOUT));
     }
     other.endsWithin(outage ? script.longestPause() : Duration.ZERO);
+    // A storage may ask its engine, and then answers only once the network is back.
+    Part asked = start(stage::askFarForTrouble);
+    asked.endsWithin(ANSWER_FROM_MEMORY);
     proxy.heal();
     if (!call.endsWithin(Duration.ZERO)) {
       injector.released.complete(true);
@@ -153,6 +159,7 @@ final class FaultTrial {
     }
     stage.land();
     other.mustEnd("what happened meanwhile");
+    asked.mustEnd("a question about the storage's trouble");
     // These wait for the call by design: a close, a losing campaign, an open that needs a lock.
     boolean waits =
         combination.interference() == Interference.CLOSED

@@ -10,7 +10,9 @@ import io.registrar.tck.history.EveryCall;
 import io.registrar.tck.history.ObservedFeed;
 import io.registrar.tck.history.ObservedRegistry;
 import io.registrar.tck.history.ObservedSession;
+import io.registrar.tck.history.TroubleReports;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +76,9 @@ final class RecordScript implements TrialScript {
         return true;
       }
     }
+    if (call.isUnderLease()) {
+      stage.electFar();
+    }
     prepareTheCall();
     return true;
   }
@@ -88,7 +93,7 @@ final class RecordScript implements TrialScript {
       own = session;
       // Commit once, so that any state the backend keeps from its last commit is present.
       session.commit(BatchKind.SMALL, LONG_TIMEOUT);
-      if (call == SpiCall.CONFIRM_FENCED) {
+      if (call == SpiCall.CONFIRM_FENCED || call == SpiCall.CONFIRM_FENCED_UNDER_LEASE) {
         writers.leadNear();
       } else if (call.isACommit() && combination.interference() != Interference.MANY_COMMITS) {
         prepareBystander(stage.near());
@@ -250,6 +255,9 @@ final class RecordScript implements TrialScript {
           .forEach(ObservedFeed::mayHaveLostItsJournal);
     }
     Storage far = stage.far();
+    if (!registry.isClosed(far)) {
+      mustSeeTheFaultGone(far);
+    }
     ObservedFeed follower = registry.isClosed(far) ? null : feed;
     if (follower != null && combination.state() == StartState.WAITING) {
       mustWakeUp(follower);
@@ -284,6 +292,23 @@ final class RecordScript implements TrialScript {
       registry.read(far, SHORT_TIMEOUT);
     }
     registry.mustBeExplained(stage.near(), LONG_TIMEOUT);
+  }
+
+  /** A storage may keep failing, so only a commit that succeeds proves its report wrong. */
+  private void mustSeeTheFaultGone(Storage far) {
+    String when = "after the network was restored";
+    if (TroubleReports.lingering(far, when).isEmpty()) {
+      return;
+    }
+    Optional<ObservedSession> live =
+        Optional.ofNullable(own)
+            .filter(it -> !it.hasEnded() && call != SpiCall.SESSION_CLOSE)
+            .or(() -> registry.acquire(far, Floor.NONE, LONG_TIMEOUT));
+    Optional<String> why = TroubleReports.ask(far, when);
+    if (why.isPresent()
+        && live.flatMap(it -> it.commit(BatchKind.SMALL, LONG_TIMEOUT)).isPresent()) {
+      throw TroubleReports.outdated(why.get(), when);
+    }
   }
 
   /** Checks that the feed catches up before another commit can hide a missed notification. */

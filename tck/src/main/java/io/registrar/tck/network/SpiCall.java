@@ -11,6 +11,7 @@ public enum SpiCall {
   FIRST_ACQUIRE("the first acquire of a registry"),
   ACQUIRE("an acquire"),
   ACQUIRE_PAGES("an acquire with a floor, and the pages of its snapshot"),
+  ACQUIRE_UNDER_LEASE("an acquire by the holder of the election's lease"),
   COMMIT("a small commit"),
   COMMIT_AFTER_FLOOR("the first commit after an acquire with a floor"),
   COMMIT_MANY_KEYS("a commit of many keys"),
@@ -18,6 +19,7 @@ public enum SpiCall {
   COMMIT_FULL("a commit as large as the limits allow"),
   CONFIRM("a confirm"),
   CONFIRM_FENCED("a confirm of a session that has been replaced"),
+  CONFIRM_FENCED_UNDER_LEASE("a confirm of a replaced session whose storage has won the lease"),
   READ_PAGES("a read and its pages"),
   READ_LARGE_VALUES("a read of large values"),
   READ_HEAD("a readHead"),
@@ -56,6 +58,11 @@ public enum SpiCall {
     return CAMPAIGN.to(RESIGN).contains(this);
   }
 
+  /** Whether its storage wins the election first. */
+  boolean isUnderLease() {
+    return this == ACQUIRE_UNDER_LEASE || this == CONFIRM_FENCED_UNDER_LEASE;
+  }
+
   boolean isOfAFeed() {
     return FEED_LIVE.to(MERGED_LARGE).contains(this);
   }
@@ -65,7 +72,7 @@ public enum SpiCall {
   }
 
   boolean isOfASession() {
-    return this == SESSION_CLOSE || COMMIT.to(CONFIRM_FENCED).contains(this);
+    return this == SESSION_CLOSE || COMMIT.to(CONFIRM_FENCED_UNDER_LEASE).contains(this);
   }
 
   /** Whether a correct storage may make it without its engine. */

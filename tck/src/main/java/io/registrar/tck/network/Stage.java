@@ -1,5 +1,6 @@
 package io.registrar.tck.network;
 
+import io.registrar.spi.Candidate;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
@@ -11,9 +12,11 @@ import io.registrar.tck.history.Finding;
 import io.registrar.tck.history.ObservedRegistry;
 import io.registrar.tck.history.ObservedSession;
 import io.registrar.tck.history.PatientOpen;
+import io.registrar.tck.history.TroubleReports;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +91,24 @@ final class Stage implements AutoCloseable {
     }
   }
 
+  /** Has the far storage win the election; closing the storage ends its lease. */
+  void electFar() {
+    Candidate candidate = new Candidate("far", "http://127.0.0.1:1");
+    Duration time = TrialScript.LONG_TIMEOUT;
+    ObservedRegistry.patiently(
+        "8.2",
+        "a campaign while nobody leads",
+        time,
+        () -> {
+          try {
+            return far().election().campaign(candidate, time);
+          } catch (StorageException e) {
+            registry.mustBeAllowed("campaign", far(), e);
+            return Optional.empty();
+          }
+        });
+  }
+
   /** Opens a third storage, reads it and closes it, as a tool or another master does. */
   void visit() {
     Storage visitor = once(new AtomicReference<>(), target);
@@ -117,6 +138,14 @@ final class Stage implements AutoCloseable {
       return leader;
     } catch (StorageException e) {
       throw mayNotFail(e);
+    }
+  }
+
+  /** Asks the far storage about its trouble, if it is open. */
+  void askFarForTrouble() {
+    Storage storage = far.get();
+    if (storage != null && !registry.isClosed(storage)) {
+      TroubleReports.ask(storage, "during a network fault");
     }
   }
 

@@ -28,6 +28,10 @@ enum StartState {
   }
 
   boolean fits(SpiCall call) {
+    if (call.isUnderLease()) {
+      // The same call without a lease meets the other states.
+      return this == USUAL;
+    }
     boolean used =
         call != SpiCall.OPEN && call != SpiCall.FIRST_ACQUIRE && call != SpiCall.COMMIT_FULL;
     return switch (this) {
