@@ -24,13 +24,16 @@ final class WrongProperties extends AbstractFailureAnalyzer<BindException> {
       return report(unbound.getUnboundProperties(), "is unknown", unbound);
     }
     ConfigurationProperty property = cause.getProperty();
-    return property != null && property.getValue().toString().matches("(?s).*(://|:.*@).*")
-        ? report(List.of(property), "cannot take a URL", null) // the cause repeats it
-        : null;
+    if (property == null || !property.getValue().toString().matches("(?s).*(://|:.*@).*")) {
+      return null;
+    }
+    // Boot logs the cause for debugging, and the real one repeats the URL.
+    var withoutValue = new IllegalArgumentException(property.getName().toString());
+    return report(List.of(property), "cannot take a URL", withoutValue);
   }
 
   private static FailureAnalysis report(
-      Collection<ConfigurationProperty> properties, String fault, @Nullable Throwable cause) {
+      Collection<ConfigurationProperty> properties, String fault, Throwable cause) {
     return new FailureAnalysis(
         properties.stream()
             .map(it -> "The property " + it.getName() + " " + fault + origin(it) + ".")
