@@ -23,18 +23,14 @@ final class CommandPort {
 
   private CommandPort() {}
 
-  /**
-   * Serves until the process exits, which waits for the running commands.
-   *
-   * @param console empty while this master does not lead
-   */
+  /** Serves until the process exits. The console is empty while this master does not lead. */
   static void open(int port, LeaderElector elector, Supplier<Optional<Console>> console)
       throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1_000);
     ExecutorService requests = Executors.newFixedThreadPool(256);
     server.setExecutor(requests);
-    server.createContext("/", request -> serve(request, elector, console));
+    server.createContext("/", request -> answer(request, elector, console));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(elector, requests), "port-drain"));
     server.start();
   }
@@ -51,19 +47,12 @@ final class CommandPort {
     }
   }
 
-  private static void serve(
-      HttpExchange request, LeaderElector elector, Supplier<Optional<Console>> console)
+  private static void answer(
+      HttpExchange request, LeaderElector elector, Supplier<Optional<Console>> leading)
       throws IOException {
-    Optional<Watch> hold = elector.holdLead(); // a leader that is told to stop finishes this first
-    try {
-      answer(request, console.get());
-    } finally {
-      hold.ifPresent(Watch::close);
-    }
-  }
-
-  private static void answer(HttpExchange request, Optional<Console> console) throws IOException {
-    try (request) {
+    try (Watch hold = elector.holdLead().orElse(null); // a leader that is told to stop waits for it
+        request) {
+      Optional<Console> console = leading.get();
       byte[] command = request.getRequestBody().readNBytes(LONGEST_COMMAND + 1);
       try {
         if (command.length > LONGEST_COMMAND) {
