@@ -93,6 +93,20 @@ class RecordsTest {
   }
 
   @Test
+  void idsWithOneHashCodeStayApart() {
+    Records records = Records.EMPTY;
+    for (String id : List.of("AaAa", "BBBB", "AaBB")) {
+      records = records.with(NOTE, new Note(id, id));
+    }
+    records = records.with(NOTE, new Note("BBBB", "changed")).without(NOTE.key("AaAa"));
+
+    assertThat(records.all(NOTE))
+        .containsExactly(new Note("AaBB", "AaBB"), new Note("BBBB", "changed"));
+    assertThat(records.get(NOTE, "BBBB")).contains(new Note("BBBB", "changed"));
+    assertThat(records.get(NOTE, "BBAa")).isEmpty();
+  }
+
+  @Test
   void anOldSetStaysAsItWas() {
     Records before = Records.EMPTY.with(NOTE, new Note("a", "1"));
     Records after = before.with(NOTE, new Note("a", "2")).with(NOTE, new Note("b", "3"));
