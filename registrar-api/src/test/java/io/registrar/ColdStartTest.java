@@ -1,24 +1,32 @@
 package io.registrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Setting up Jackson loads some 800 classes: a start with built-in records must not do it. */
+/** Setting up Jackson loads some 800 classes: a start with plain records must not do it. */
 class ColdStartTest {
+  private static final String MAPPER = "com.fasterxml.jackson.databind.json.JsonMapper";
+
   @Test
   void recoveryDoesNotSetUpJackson(@TempDir Path directory) throws Exception {
     try (FreshLoader loader = new FreshLoader()) {
@@ -30,8 +38,49 @@ class ColdStartTest {
 
       assertThat(agents).isEqualTo(2);
       assertThat(loader.asked)
-          .contains("io.registrar.record.internal.json.RecordBinding")
-          .doesNotContain("com.fasterxml.jackson.databind.json.JsonMapper");
+          .containsKey("io.registrar.record.internal.json.RecordBinding")
+          .doesNotContainKey(MAPPER);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"declare, start", "start, declare"})
+  void aTypeOfTheApplicationGetsJacksonInTheBackgroundAfterTheStart(String first, String second)
+      throws Exception {
+    try (FreshLoader loader = new FreshLoader()) {
+      Class<?> shop = loader.loadClass(Shop.class.getName());
+      shop.getMethod(first).invoke(null);
+      assertThat(loader.asked).doesNotContainKey(MAPPER);
+
+      shop.getMethod(second).invoke(null);
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> loader.asked.containsKey(MAPPER));
+      Thread thread = loader.asked.get(MAPPER);
+      thread.join(Duration.ofMinutes(1).toMillis());
+      assertThat(thread.getName()).isEqualTo("registrar-jackson");
+      assertThat(thread.isDaemon()).isTrue();
+      assertThat(thread.isAlive()).isFalse();
+      assertThat(loader.asked).containsKey("io.registrar.record.internal.json.ValueComparison");
+    }
+  }
+
+  public static final class Shop {
+    private static final List<RecordType<?>> TYPES = new ArrayList<>();
+
+    record Seat(String id, Set<String> tags) {}
+
+    public static void declare() {
+      RecordType<Seat> seats = RecordType.json("seat", Seat.class, Seat::id);
+      seats.codec().decode(seats.codec().encode(new Seat("a", Set.of("x", "y")), null));
+      TYPES.add(seats);
+    }
+
+    public static void start() throws Exception {
+      RegistrarOptions options =
+          RegistrarOptions.leading(new MasterInfo("m", "host", "", "")).types(TYPES).build();
+      try (InMemoryStorage storage = new InMemoryStorage()) {
+        Registrar.recover(storage, options).close();
+      }
     }
   }
 
@@ -62,9 +111,9 @@ class ColdStartTest {
     }
   }
 
-  /** Loads this project's classes anew, and notes every class that they ask for. */
+  /** Loads this project's classes anew, and notes which thread first asks for each class. */
   private static final class FreshLoader extends URLClassLoader {
-    final Set<String> asked = ConcurrentHashMap.newKeySet();
+    final Map<String, Thread> asked = new ConcurrentHashMap<>();
 
     FreshLoader() {
       super(
@@ -75,7 +124,7 @@ class ColdStartTest {
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve)
         throws ClassNotFoundException {
-      asked.add(name);
+      asked.putIfAbsent(name, Thread.currentThread());
       if (!name.startsWith("io.registrar.")) {
         return super.loadClass(name, resolve);
       }

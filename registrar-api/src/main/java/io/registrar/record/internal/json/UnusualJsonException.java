@@ -7,4 +7,10 @@ final class UnusualJsonException extends Exception {
   UnusualJsonException() {
     super(null, null, false, false);
   }
+
+  static void require(boolean usual) throws UnusualJsonException {
+    if (!usual) {
+      throw new UnusualJsonException();
+    }
+  }
 }
