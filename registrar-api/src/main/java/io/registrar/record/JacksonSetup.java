@@ -1,10 +1,11 @@
-package io.registrar.record.internal.json;
+package io.registrar.record;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.Version;
 import io.registrar.internal.ContextLoader;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.Library;
+import io.registrar.record.internal.json.JacksonCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,8 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when Jackson is set up, which loads some 800 classes. A plain record needs it only for an
- * unusual value, so neither the start nor an operation should wait for that. Thread-safe.
+ * [Internal] Decides when Jackson is set up, which loads some 800 classes. A plain record needs it
+ * only for an unusual value, so neither the start nor an operation should wait for that.
+ * Thread-safe.
+ *
+ * @hidden
  */
 public final class JacksonSetup {
   /** That of {@link Library#JACKSON}. */
@@ -33,7 +37,7 @@ public final class JacksonSetup {
    *
    * @throws LinkageError if its jars are missing or too old; the message names them
    */
-  public static void now() {
+  static void now() {
     try {
       JacksonCodec.load();
     } catch (LinkageError e) {
@@ -45,7 +49,7 @@ public final class JacksonSetup {
    * Leaves it to the background, after the first start of a registrar. Jars that may be unfit are
    * tried {@linkplain #now now}, so that a rare value is not the first to find that out.
    */
-  public static void afterStart() {
+  static void afterStart() {
     if (putOff || isOfOneTestedRelease()) {
       putOff = true;
       beginIfDue();
