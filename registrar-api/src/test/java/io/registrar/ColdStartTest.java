@@ -50,6 +50,9 @@ class ColdStartTest {
     try (FreshLoader loader = new FreshLoader()) {
       Class<?> shop = loader.loadClass(Shop.class.getName());
       shop.getMethod(first).invoke(null);
+      assertThat(Thread.getAllStackTraces().keySet())
+          .filteredOn(it -> loader.equals(it.getContextClassLoader()))
+          .noneMatch(it -> it.getName().equals("registrar-jackson"));
       assertThat(loader.asked).doesNotContainKey(MAPPER);
 
       shop.getMethod(second).invoke(null);
