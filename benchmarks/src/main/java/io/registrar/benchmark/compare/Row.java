@@ -23,6 +23,7 @@ public record Row(String label, String system, int warmUps) {
       List.of(
           new Row("log", "log", 2),
           new Row("slow-log", "log", 2),
+          new Row("electors", "electors", 2),
           HTTP,
           new Row("mariadb", "mariadb", 2),
           new Row("postgres", "postgres", 2));

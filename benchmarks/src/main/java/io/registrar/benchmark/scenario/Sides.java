@@ -21,6 +21,8 @@ public final class Sides {
         Map.of(
             "log",
             trial -> ComparedWork.of(LogScenarios.start(trial, 3, trial.options().records)).serve(),
+            "electors",
+            trial -> ComparedWork.of(ElectorScenarios.start(trial)).serve(),
             "http",
             trial -> HttpScenario.workload(trial).serve(),
             "mariadb",
