@@ -9,9 +9,9 @@ import io.registrar.spi.RecordKey;
 import io.registrar.watch.Watch;
 import io.registrar.watch.internal.LatestRegistry.State;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public final class WatchLoop<V> implements Watch {
   private @Nullable State seen;
 
   // A listener that failed may have applied some of these, even if they have changed back since.
-  private final Set<RecordKey> undelivered = new TreeSet<>();
+  private List<RecordKey> undelivered = List.of();
 
   private WatchLoop(
       LatestRegistry latest,
@@ -134,18 +134,22 @@ public final class WatchLoop<V> implements Watch {
     Records from = before == null ? Records.EMPTY : before.registry().records();
     Records to = now.registry().records();
     Optional<List<RecordKey>> missed = before == null ? listener.missed() : Optional.empty();
+    List<RecordKey> keys = new ArrayList<>(undelivered);
     if (missed.isPresent()) {
-      missed.get().stream().filter(selection.includes()).forEach(undelivered::add);
+      missed.get().stream().filter(selection.includes()).forEach(keys::add);
     } else {
-      selection.differences().apply(to, from).forEachRemaining(undelivered::add);
+      selection.differences().apply(to, from).forEachRemaining(keys::add);
     }
-    List<Change<V>> changes = selection.changes(List.copyOf(undelivered), from, to);
+    // Differences come in order and once each, and sorting all records would take most of a start.
+    boolean inOrder = missed.isEmpty() && undelivered.isEmpty();
+    undelivered = inOrder ? keys : List.copyOf(new TreeSet<>(keys));
+    List<Change<V>> changes = selection.changes(undelivered, from, to);
     boolean wentBack = before != null && before.rollbacks() != now.rollbacks();
     if (!closed) {
       boolean news = before == null || wentBack || !changes.isEmpty();
       listener.receive(now, new Update<>(now.registry(), changes, wentBack), news);
     }
-    undelivered.clear();
+    undelivered = List.of();
     seen = now;
   }
 }

@@ -62,10 +62,7 @@ record WatchStream(WatchFeed feed, WatchEvents events, Optional<String> kind, bo
   }
 
   private void update(State sent, State now) throws IOException {
-    Records before = sent.registry().records();
-    Records after = now.registry().records();
-    Iterator<RecordKey> keys =
-        kind.isPresent() ? after.differences(before, kind.get()) : after.differences(before);
+    Iterator<RecordKey> keys = differences(sent.registry().records(), now);
     if (now.rollbacks() != sent.rollbacks()) {
       reset(now, "the registry went back", true);
     } else if (keys.hasNext()) {
@@ -75,7 +72,12 @@ record WatchStream(WatchFeed feed, WatchEvents events, Optional<String> kind, bo
 
   private void reset(State now, String reason, boolean wentBack) throws IOException {
     events.reset(reason, wentBack);
-    send(now.registry().records().differences(Records.EMPTY), now);
+    send(differences(Records.EMPTY, now), now);
+  }
+
+  private Iterator<RecordKey> differences(Records before, State now) {
+    Records after = now.registry().records();
+    return kind.isPresent() ? after.differences(before, kind.get()) : after.differences(before);
   }
 
   private void send(Iterator<RecordKey> keys, State now) throws IOException {
