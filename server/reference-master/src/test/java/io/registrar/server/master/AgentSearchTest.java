@@ -46,6 +46,8 @@ class AgentSearchTest {
   @CsvSource({
     "search=WEB,web-1 web-2",
     "search=host-1,web-1",
+    "search=host-2&after=db-1,web-2",
+    "search=rack,''",
     "search=nothing,''",
     "attribute=rack%3Dr1,db-1 web-1",
     "attribute=rack,db-1 web-1 web-2",

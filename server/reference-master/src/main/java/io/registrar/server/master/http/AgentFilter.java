@@ -6,7 +6,9 @@ import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
 import io.registrar.record.Drain;
 import io.registrar.record.RecordIndex;
-import io.registrar.record.Registry;
+import io.registrar.record.Records;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.StoredRecord;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -79,13 +81,28 @@ record AgentFilter(
                   .map(Status::name)
                   .collect(Collectors.toSet()));
 
-  /** The agents that meet the conditions and come after this id, in order. */
-  Stream<Agent> select(Registry registry, String after) {
-    return state
-        .filter(status -> status != Status.REGISTERED)
-        .map(status -> registry.records().lookUpAfter(BY_STATUS, status.name(), after))
-        .orElseGet(() -> registry.after(Agent.TYPE, after))
-        .filter(this);
+  /** The ids of the agents that meet the conditions and come after this id, in order. */
+  Stream<String> select(Records records, String after) {
+    Optional<Status> rare = state.filter(status -> status != Status.REGISTERED);
+    if (rare.isPresent()) {
+      return records.lookUpAfter(BY_STATUS, rare.get().name(), after).filter(this).map(Agent::id);
+    }
+    if (state.isPresent() || attribute.isPresent() || machine.isPresent()) {
+      return records.after(Agent.TYPE, after).filter(this).map(Agent::id);
+    }
+    String kind = Agent.TYPE.kind();
+    if (search.isEmpty()) {
+      return records.keysAfter(kind, after).map(RecordKey::id);
+    }
+    Stream<StoredRecord> stored =
+        after.isEmpty()
+            ? records.stored(kind) // spares a look-up for each
+            : records
+                .keysAfter(kind, after)
+                .map(key -> new StoredRecord(key, records.bytes(key).orElseThrow()));
+    return stored
+        .filter(agent -> finds(agent.key().id()) || finds(StoredHostname.of(agent)))
+        .map(agent -> agent.key().id());
   }
 
   static AgentFilter read(Query query) {
@@ -104,14 +121,13 @@ record AgentFilter(
   @Override
   public boolean test(Agent agent) {
     return state.filter(status -> !status.predicate.test(agent)).isEmpty()
-        && search.filter(part -> !contains(agent, part)).isEmpty()
+        && (search.isEmpty() || finds(agent.id()) || finds(agent.hostname()))
         && machine.filter(name -> !MachineNames.of(agent.hostname()).equals(name)).isEmpty()
         && attribute.filter(wanted -> !has(agent.attributes(), wanted)).isEmpty();
   }
 
-  private static boolean contains(Agent agent, String part) {
-    return agent.id().toLowerCase(Locale.ROOT).contains(part)
-        || agent.hostname().toLowerCase(Locale.ROOT).contains(part);
+  private boolean finds(String text) {
+    return text.toLowerCase(Locale.ROOT).contains(search.orElseThrow());
   }
 
   /** Names may contain an equals sign, so the condition cannot be split at one. */

@@ -13,7 +13,6 @@ import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.record.Agent;
 import io.registrar.record.Registry;
-import io.registrar.spi.RecordKey;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.Iterator;
@@ -55,14 +54,11 @@ record AgentListResource(ReadSource readSource) implements Resource {
       if (skip.isPresent()) {
         throw RequestException.malformed("'skip' does not go with 'counted' or 'before'");
       }
-      Stream<String> ids =
-          filter.matchesAll()
-              ? registry.records().keysAfter(Agent.TYPE.kind(), "").map(RecordKey::id)
-              : filter.select(registry, "").map(Agent::id);
+      Stream<String> ids = filter.select(registry.records(), "");
       send(ctx, registry, Page.of(ids, id -> id, after, query.find("before"), limit));
       return;
     }
-    Iterator<String> matching = filter.select(registry, after.orElse("")).map(Agent::id).iterator();
+    Iterator<String> matching = filter.select(registry.records(), after.orElse("")).iterator();
     JsonResponses.stream(
         ctx,
         json -> {
