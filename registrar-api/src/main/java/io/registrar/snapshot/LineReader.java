@@ -5,6 +5,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamCorruptedException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** The lines of a stream, as bytes. Used by one thread. */
@@ -17,6 +19,10 @@ final class LineReader {
 
   private final InputStream in;
   private final byte[] buffer = new byte[1 << 16];
+
+  /** The buffer's bytes, because a string is searched many times faster than an array. */
+  private String searchable = "";
+
   private int next;
   private int end;
 
@@ -32,13 +38,16 @@ final class LineReader {
    * @throws IOException if it cannot be read
    */
   Optional<byte[]> next() throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream(512);
+    ByteArrayOutputStream line = new ByteArrayOutputStream(0);
     long length = 0;
     while (fill()) {
-      int at = next;
-      while (at < end && buffer[at] != '\n') {
-        at++;
+      int newline = searchable.indexOf('\n', next);
+      if (newline >= 0 && length == 0) {
+        byte[] whole = Arrays.copyOfRange(buffer, next, newline);
+        next = newline + 1;
+        return Optional.of(whole);
       }
+      int at = newline < 0 ? end : newline;
       length += at - next;
       if (length > LONGEST) {
         throw new StreamCorruptedException("a line is longer than " + LONGEST + " bytes");
@@ -65,6 +74,7 @@ final class LineReader {
     }
     next = 0;
     end = Math.max(0, in.read(buffer));
+    searchable = new String(buffer, 0, end, StandardCharsets.ISO_8859_1);
     return end > 0;
   }
 }

@@ -36,7 +36,7 @@ final class RecordLine {
     line.writeBytes(utf8(record.key().kind()));
     line.writeBytes(ID);
     line.writeBytes(JsonStringEncoder.getInstance().quoteAsUTF8(record.key().id()));
-    if (isOneLineOfJson(value)) {
+    if (CompactJson.matches(value) || isOneLineOfJson(value)) {
       line.writeBytes(AS_JSON);
       line.writeBytes(value);
     } else {
@@ -56,6 +56,38 @@ final class RecordLine {
    * @throws IllegalArgumentException if it is malformed; the message says why
    */
   static StoredRecord read(byte[] line) {
+    // Setting a parser up takes longer than all the rest, and most keys need none.
+    int kindEnd = endOfPlainText(line, 0, KIND);
+    int idEnd = kindEnd < 0 ? -1 : endOfPlainText(line, kindEnd, ID);
+    if (idEnd < 0) {
+      return parse(line);
+    }
+    RecordKey key =
+        new RecordKey(ascii(line, KIND.length, kindEnd), ascii(line, kindEnd + ID.length, idEnd));
+    return new StoredRecord(key, value(line, idEnd));
+  }
+
+  /** The closing quotation mark after this opening and ASCII without escapes, or else -1. */
+  private static int endOfPlainText(byte[] line, int from, byte[] opening) {
+    if (startsWith(line, from, opening)) {
+      // Bytes outside ASCII are negative.
+      for (int at = from + opening.length;
+          at < line.length && line[at] >= ' ' && line[at] != '\\';
+          at++) {
+        if (line[at] == '"') {
+          return at;
+        }
+      }
+    }
+    return -1;
+  }
+
+  private static String ascii(byte[] line, int from, int end) {
+    return new String(line, from, end - from, StandardCharsets.ISO_8859_1);
+  }
+
+  /** As {@link #read}, for any key. */
+  static StoredRecord parse(byte[] line) {
     try (JsonParser parser = JSON.createParser(line)) {
       require(parser.nextToken() == JsonToken.START_OBJECT);
       require("kind".equals(parser.nextFieldName()));
@@ -91,7 +123,7 @@ final class RecordLine {
     }
   }
 
-  private static boolean isOneLineOfJson(byte[] value) {
+  static boolean isOneLineOfJson(byte[] value) {
     for (byte each : value) {
       if (each == '\n') {
         return false;

@@ -6,6 +6,7 @@ import io.registrar.record.Digest;
 import io.registrar.record.JsonCodec;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.StoredRecord;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
@@ -22,7 +23,11 @@ final class SnapshotWriter {
   static final JsonCodec<SnapshotTrailer> LAST = JsonCodec.of(SnapshotTrailer.class);
 
   private final SnapshotHeader header;
-  private final GZIPOutputStream out;
+  private final GZIPOutputStream gzip;
+
+  /** Each call of the compressor costs as much as a short line. */
+  private final OutputStream out;
+
   private final MessageDigest lines = Sha256.newDigest();
   private long records;
   private Digest digest = Digest.EMPTY;
@@ -30,7 +35,8 @@ final class SnapshotWriter {
   /** Writes the header. */
   SnapshotWriter(OutputStream out, SnapshotHeader header) throws IOException {
     this.header = header;
-    this.out = new QuickGzip(out);
+    this.gzip = new QuickGzip(out);
+    this.out = new BufferedOutputStream(gzip);
     line(HEADER.encode(header, null));
     line(new byte[] {'\n'});
   }
@@ -62,8 +68,9 @@ final class SnapshotWriter {
     String sha256 = HexFormat.of().formatHex(lines.digest());
     out.write(LAST.encode(new SnapshotTrailer(records, digest, sha256), null));
     out.write('\n');
-    out.finish();
     out.flush();
+    gzip.finish();
+    gzip.flush();
   }
 
   private void line(byte[] bytes) throws IOException {

@@ -24,11 +24,15 @@ record PutBackPlan(List<RecordKey> keys, Map<RecordKey, String> skipped) {
   }
 
   static PutBackPlan of(ChosenRecords backup, PresentRecords present, Added added) {
-    Set<RecordKey> keys = new TreeSet<>(backup.values().keySet());
+    Set<RecordKey> keys = new TreeSet<>();
+    backup.values().keySet().stream()
+        .filter(key -> !backup.agreesWith(present, key))
+        .forEach(keys::add);
     if (added == Added.REMOVED) {
-      keys.addAll(present.digests().keySet());
+      present.digests().keySet().stream()
+          .filter(key -> !backup.values().containsKey(key))
+          .forEach(keys::add);
     }
-    keys.removeIf(key -> backup.agreesWith(present, key));
     return sorting(keys, key -> tooLarge(key, backup, present));
   }
 
