@@ -67,7 +67,7 @@ class DiskUseTest {
       for (int done = 0; done < updates; done += together) {
         session.commit(batch(random, done, together, records, valueBytes), CALL);
         afterEach.accept(storage);
-        long live = storage.gauges().get("log_state_bytes");
+        long live = (long) Math.min(records, done + together) * valueBytes;
         long bytes = bytesIn(directory);
         mostBytes = Math.max(mostBytes, bytes);
         most =

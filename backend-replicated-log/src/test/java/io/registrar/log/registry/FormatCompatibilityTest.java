@@ -47,7 +47,7 @@ class FormatCompatibilityTest {
                     new MemberReport(2, Role.VOTER, Optional.empty(), OptionalLong.empty()),
                     new MemberReport(3, Role.LEARNER, Optional.empty(), OptionalLong.empty())))
             .toArray());
-    forms.put("head", ResponseCodec.head(new AppliedState(4, 5, HEADER, List.of())).toArray());
+    forms.put("head", ResponseCodec.head(new AppliedState(4, 5, HEADER, null)).toArray());
     forms.put("change", ResponseCodec.change(new ChangeEvent.Committed(5, 4, BATCH)).toArray());
     forms.put(
         "start-from-snapshot",

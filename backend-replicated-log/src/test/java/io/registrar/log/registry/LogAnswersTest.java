@@ -119,7 +119,7 @@ class LogAnswersTest {
       assertFails(() -> session.confirm(CALL), confirm);
     }
     assertFails(() -> storage.read(BRIEFLY), "Unavailable");
-    assertFails(() -> storage.currentState(BRIEFLY), "Unavailable");
+    assertFails(() -> storage.scanCurrent(BRIEFLY), "Unavailable");
     try (ChangeFeed feed = storage.changes(0)) {
       assertFails(() -> feed.next(BRIEFLY), "Unavailable");
       assertFails(() -> feed.next(BRIEFLY), "Unavailable");

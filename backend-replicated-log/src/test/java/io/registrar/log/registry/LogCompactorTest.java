@@ -24,8 +24,10 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +55,7 @@ class LogCompactorTest {
   private final StateMachine.SnapshotLoader loader = newcomer.newSnapshot();
   private final CompletableFuture<LogBase> cut = new CompletableFuture<>();
   private final CompletableFuture<Double> tailOverState = new CompletableFuture<>();
+  private final Map<Long, Bytes> entries = new ConcurrentHashMap<>();
   private boolean laggard;
   private volatile Runnable beforeCapture = () -> {};
 
@@ -63,7 +66,7 @@ class LogCompactorTest {
       commit("rewritten", new byte[1_000_000]);
     }
     CompletableFuture<Optional<String>> warned = new CompletableFuture<>();
-    try (LogCompactor compactor = new LogCompactor(log(), leader)) {
+    try (LogCompactor compactor = new LogCompactor(log(), leader, new OpenScans(leader))) {
       beforeCapture =
           () -> {
             beforeCapture = () -> warned.complete(compactor.warning());
@@ -85,7 +88,7 @@ class LogCompactorTest {
     }
     long before = leader.version();
     LogBase base;
-    try (LogCompactor compactor = new LogCompactor(log(), leader)) {
+    try (LogCompactor compactor = new LogCompactor(log(), leader, new OpenScans(leader))) {
       compactor.leads(EPOCH);
       base = cut.get();
     }
@@ -95,7 +98,7 @@ class LogCompactorTest {
       expected.add(key("v" + version));
     }
     assertThat(base.version()).isGreaterThan(before);
-    assertThat(newcomer.state().records())
+    assertThat(ListedEntries.rest(new ListedEntries(entries).scan(newcomer.state())))
         .extracting(StoredRecord::key)
         .containsExactlyInAnyOrderElementsOf(expected);
   }
@@ -104,10 +107,11 @@ class LogCompactorTest {
   void snapshotsComeHalfAsOftenWhileAMemberCatchesUp() throws Exception {
     laggard = true;
     leader.apply(new StateMachine.EpochBegun(EPOCH));
-    for (int i = 0; i < 3; i++) {
-      commit("kept" + i, new byte[2_000_000]);
-    }
-    try (LogCompactor compactor = new LogCompactor(log(), leader)) {
+    List<StoredRecord> kept = List.of(new StoredRecord(key("kept"), new byte[9_000_000]));
+    Bytes chunk = PayloadCodec.encode(new EntryPayload(Header.EMPTY, kept, List.of()));
+    leader.apply(new StateMachine.Chunked(append(chunk), 0, chunk));
+    leader.apply(new StateMachine.Truncated(2));
+    try (LogCompactor compactor = new LogCompactor(log(), leader, new OpenScans(leader))) {
       compactor.leads(EPOCH);
       assertThat(tailOverState.get()).isBetween(2.0, 2.5);
     }
@@ -146,11 +150,21 @@ class LogCompactorTest {
         }
         return laggard;
       }
-      case "appendChunk" -> loader.load((Bytes) arguments[2]);
+      case "holdEntries" -> {
+        return new ListedEntries(entries);
+      }
+      case "deletedFile" -> {
+        return Optional.empty();
+      }
+      case "appendChunk" -> {
+        Bytes chunk = (Bytes) arguments[2];
+        long position = append(chunk);
+        loader.load(position, chunk);
+        leader.apply(new StateMachine.Chunked(position, (int) arguments[1], chunk));
+      }
       case "truncate" -> {
         loader.install((LogBase) arguments[0], List.of());
-        leader.apply(new StateMachine.SnapshotBegun());
-        leader.apply(new StateMachine.Truncated());
+        leader.apply(new StateMachine.Truncated(((LogBase) arguments[0]).begin().value()));
         cut.complete((LogBase) arguments[0]);
       }
       case "status", "awaitStatus" -> {
@@ -172,7 +186,7 @@ class LogCompactorTest {
   private LogBase base() {
     return new LogBase(
         new EnsembleId(1, 1),
-        new Position(leader.version() + 2),
+        new Position(entries.size() + 2),
         Membership.of(Position.ZERO, List.of(SELF)),
         EPOCH,
         leader.version());
@@ -181,7 +195,14 @@ class LogCompactorTest {
   private void commit(String name, byte[] value) {
     EntryPayload put =
         new EntryPayload(Header.EMPTY, List.of(new StoredRecord(key(name), value)), List.of());
-    leader.apply(new StateMachine.Appended(EPOCH, leader.version() + 1, PayloadCodec.encode(put)));
+    Bytes payload = PayloadCodec.encode(put);
+    leader.apply(new StateMachine.Appended(append(payload), EPOCH, leader.version() + 1, payload));
+  }
+
+  private long append(Bytes payload) {
+    long position = entries.size() + 2;
+    entries.put(position, payload);
+    return position;
   }
 
   private static RecordKey key(String name) {

@@ -19,32 +19,13 @@ class PayloadCodecTest {
   private final Random random = new Random(11);
 
   @Test
-  void chunksHoldEveryRecordOnce() {
-    EntryPayload all = payload(4_000);
-
-    List<EntryPayload> chunks = new ArrayList<>();
-    new AppliedState(1, 1, HEADER, all.puts())
-        .chunks(() -> 256 << 10)
-        .forEachRemaining(chunk -> chunks.add(PayloadCodec.decode(chunk)));
-    assertThat(chunks).hasSizeGreaterThan(2).allMatch(chunk -> chunk.header().equals(HEADER));
-    List<StoredRecord> puts = chunks.stream().flatMap(chunk -> chunk.puts().stream()).toList();
-    assertThat(PayloadCodec.encode(new EntryPayload(HEADER, puts, all.deletes())))
-        .isEqualTo(PayloadCodec.encode(all));
-  }
-
-  @Test
-  void anEmptyStateHasOneChunkForItsHeader() {
-    assertThat(new AppliedState(1, 1, HEADER, List.of()).chunks(() -> 256 << 10))
-        .toIterable()
-        .containsExactly(PayloadCodec.encode(new EntryPayload(HEADER, List.of(), List.of())));
-  }
-
-  @Test
   void everyTruncationIsRefused() {
     Bytes whole = PayloadCodec.encode(payload(3));
     for (int length = 0; length < whole.size(); length++) {
       Bytes cut = whole.slice(0, length);
       assertThatThrownBy(() -> PayloadCodec.decode(cut))
+          .isInstanceOf(IllegalArgumentException.class);
+      assertThatThrownBy(() -> PayloadCodec.outline(cut))
           .isInstanceOf(IllegalArgumentException.class);
     }
   }

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReadBarrierTest {
   private static final Batch BATCH =
       Batch.of(Header.EMPTY).put(new RecordKey("test", "a"), new byte[1]).build();
+
+  private static final Bytes PAYLOAD = PayloadCodec.encode(EntryPayload.of(BATCH));
 
   @TempDir private static Path root;
   private static LogStorage real;
@@ -57,6 +60,7 @@ class ReadBarrierTest {
               (self, method, arguments) ->
                   switch (method.getName()) {
                     case "readBarrier" -> new Barrier();
+                    case "holdEntries" -> new ListedEntries(Map.of(2L, PAYLOAD));
                     case "close" -> null;
                     default -> method.invoke(real.log(), arguments);
                   });
@@ -70,7 +74,7 @@ class ReadBarrierTest {
       Code code = answers.isEmpty() ? Code.DONE : answers.remove();
       if (code == Code.DONE) {
         lagging.apply(new StateMachine.EpochBegun(missedEpoch));
-        lagging.apply(new StateMachine.Appended(missedEpoch, 1, lagging.encodeProposal(BATCH)));
+        lagging.apply(new StateMachine.Appended(2, missedEpoch, 1, PAYLOAD));
       }
       return new CallResult(code, 0);
     }

@@ -15,23 +15,19 @@ class RecentCommitsTest {
 
   @ParameterizedTest
   @CsvSource({"12000, 10, 2000", "12, 1000000, 4"})
-  void aFeedThatLagsGetsTheSameCommitsButOnlyTheNewestShareTheirArrays(
-      int count, int valueBytes, long forgotten) throws Exception {
+  void aFeedThatLagsGetsTheSameCommits(int count, int valueBytes, long forgotten) throws Exception {
     byte[][] values = new byte[count + 1][valueBytes];
     for (int version = 1; version <= count; version++) {
       Arrays.fill(values[version], (byte) version);
       Batch batch = Batch.of(Header.EMPTY).put(new RecordKey("note", "n"), values[version]).build();
-      values[version] = batch.puts().get(0).value();
       EntryPayload changes = EntryPayload.of(batch);
-      commits.add(new RecentCommits.Commit(version, 1, PayloadCodec.encode(changes)), changes);
+      commits.add(new RecentCommits.Commit(version, 1, PayloadCodec.encode(changes)));
     }
 
     assertThat(after(forgotten - 1)).isInstanceOf(ChangeEvent.StartFromSnapshot.class);
     for (int version = (int) forgotten + 1; version <= count; version++) {
       assertThat(valueAt(version)).isEqualTo(values[version]);
     }
-    assertThat(valueAt(forgotten + 1)).isNotSameAs(values[(int) forgotten + 1]);
-    assertThat(valueAt(count)).isSameAs(values[count]);
   }
 
   private byte[] valueAt(long version) throws Exception {

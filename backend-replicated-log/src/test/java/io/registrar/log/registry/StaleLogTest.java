@@ -98,7 +98,7 @@ class StaleLogTest {
       RegistryHead head = RegistryHead.of(held);
       assertThat(moved.warnings().get(0))
           .startsWith("member 2 runs with another log than member 1, which has registry ")
-          .contains(head.registry(), "version " + held.version(), head.records() + " records");
+          .contains(head.registry(), "version " + held.version());
     }
     assertThat(old.warnings().get(0))
         .matches("member 1 runs with another log than member 2, which has version [01], .*");

@@ -97,6 +97,10 @@ public final class StallableEnsemble implements Faults.ReplicatedEngine {
     start(old);
   }
 
+  LogStorage storage(int id) {
+    return members.get(id);
+  }
+
   private int member(int afterThePrimary) {
     return (primary - 1 + afterThePrimary) % 3 + 1;
   }

@@ -184,6 +184,11 @@ final class ReplicaDriver {
     return writer.takeTruncation();
   }
 
+  /** See {@link StoreWriter#truncateAgain}. */
+  void truncateAgain() {
+    writer.truncateAgain();
+  }
+
   ReplicaMetrics metrics() {
     return metrics;
   }
@@ -304,7 +309,8 @@ final class ReplicaDriver {
     }
   }
 
-  private void damaged(DamagedEntryException found) throws IOException {
+  /** Gives up the store, and recovers from the peers. */
+  void damaged(DamagedEntryException found) throws IOException {
     LOG.warn("an entry in the log's store is missing or corrupt", found);
     metrics.damaged(1);
     step(new Input.Damaged());

@@ -50,6 +50,8 @@ final class StoreWriter {
   /** What the next job truncates the store to; null if it does not truncate. */
   private @Nullable Footing truncation;
 
+  private @Nullable Footing lastTruncation;
+
   /** What the next job saves in the {@link EnsembleMemory}; null if it saves nothing. */
   private @Nullable LogBase ensemble;
 
@@ -107,6 +109,12 @@ final class StoreWriter {
   /** Has the next job truncate the store. */
   void truncate(Footing footing) {
     truncation = footing;
+    lastTruncation = footing;
+  }
+
+  /** Has the next job repeat the last truncation, which a reader has held back. */
+  void truncateAgain() {
+    truncation = lastTruncation;
   }
 
   /** Has the next job bring the {@link EnsembleMemory} up to date. */
@@ -243,6 +251,7 @@ final class StoreWriter {
     queued.clear();
     unwritten.keepOnly(queued);
     truncation = null;
+    lastTruncation = null;
     ensemble = null;
     sequence = 0;
     synced = 0;

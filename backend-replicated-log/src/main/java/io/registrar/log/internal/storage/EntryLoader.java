@@ -7,6 +7,7 @@ import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.paxos.Position;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ final class EntryLoader implements AutoCloseable {
       if (found.isEmpty()) {
         if (entries.isEmpty()) {
           throw new DamagedEntryException(
-              "the entry at " + position + " is not in " + directory.path(""));
+              "the entry at " + position + " is not in " + directory.path(""), null);
         }
         break;
       }
@@ -55,7 +56,8 @@ final class EntryLoader implements AutoCloseable {
         throw new IOException("the entry at " + position + " has just been truncated", e);
       }
       throw new DamagedEntryException(
-          "the entry at " + position + " is gone: " + e.getMessage() + " is missing");
+          "the entry at " + position + " is gone: " + e.getMessage() + " is missing",
+          directory.path(SegmentName.of(location.segment())));
     }
     if (reading instanceof SegmentReader.Result.Intact intact) {
       return intact;
@@ -84,13 +86,9 @@ final class EntryLoader implements AutoCloseable {
   }
 
   private DamagedEntryException damaged(EntryIndex.Location location, String what) {
+    Path file = directory.path(SegmentName.of(location.segment()));
     return new DamagedEntryException(
-        "the record in "
-            + directory.path(SegmentName.of(location.segment()))
-            + " at byte "
-            + location.offset()
-            + " is damaged: "
-            + what);
+        "the record in " + file + " at byte " + location.offset() + " is damaged: " + what, file);
   }
 
   private SegmentReader readerOf(long segment) throws IOException {
@@ -103,7 +101,8 @@ final class EntryLoader implements AutoCloseable {
               .orElseThrow(
                   () ->
                       new DamagedEntryException(
-                          "the header of " + directory.path(name) + " has changed"));
+                          "the header of " + directory.path(name) + " has changed",
+                          directory.path(name)));
       reader = now;
     }
     return now;

@@ -122,6 +122,11 @@ final class HeldStore implements RecordStore {
   }
 
   @Override
+  public Hold holdEntries() {
+    throw new AssertionError("no test reads records from this store");
+  }
+
+  @Override
   public List<Entry> read(Position from, Position through, int maxBytes) {
     require(!begin.isAfter(from), "a position is read after its truncation", from);
     List<Entry> found = new ArrayList<>();

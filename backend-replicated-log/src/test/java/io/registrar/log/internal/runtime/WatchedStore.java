@@ -77,6 +77,11 @@ final class WatchedStore implements RecordStore {
   }
 
   @Override
+  public Hold holdEntries() {
+    return store.holdEntries();
+  }
+
+  @Override
   public List<Entry> read(Position from, Position through, int most) throws IOException {
     watch.reading();
     return store.read(from, through, most);

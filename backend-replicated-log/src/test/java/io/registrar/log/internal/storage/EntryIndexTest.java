@@ -22,6 +22,28 @@ class EntryIndexTest {
   }
 
   @Test
+  void aHoldOutlastsATruncationAndAFetchedSnapshot() {
+    note(1, SampleRecords.learned(1, 1));
+    note(2, SampleRecords.learned(2, 1));
+    assertThat(index.hold().release()).as("it has kept nothing").isFalse();
+    RecordStore.Hold early = index.hold();
+    note(2, new DurableRecord.Truncated(SampleRecords.footing(2)));
+    RecordStore.Hold late = index.hold();
+    note(3, new DurableRecord.Staging(SampleRecords.footing(20)));
+    note(3, staged(20));
+    note(3, new DurableRecord.Installed(SampleRecords.footing(20)));
+    assertThat(index.find(new Position(1))).isPresent();
+    assertThat(index.firstSegment()).hasValue(1);
+
+    assertThat(early.release()).isTrue();
+    assertThat(index.find(new Position(2))).isPresent();
+    assertThat(late.release()).isTrue();
+    assertThat(late.release()).isFalse();
+    assertThat(index.find(new Position(2))).isEmpty();
+    assertThat(index.firstSegment()).hasValue(3);
+  }
+
+  @Test
   void anUnfinishedSnapshotIsNeededUntilAnotherBegins() {
     note(1, new DurableRecord.Staging(SampleRecords.footing(20)));
     note(1, staged(20));
