@@ -200,12 +200,11 @@ class SegmentsUnderReadersTest {
   }
 
   private static void awaitRecovery(LogStorage member) {
-    Deadline.after(CALL)
-        .await(
-            "it votes again",
-            () -> member.gauges().get("log_recoveries") == 1 && member.log().status().votes());
+    Deadline deadline = Deadline.after(CALL);
+    deadline.await("it recovers", () -> member.gauges().get("log_recoveries") == 1);
+    deadline.await("it lacks no file", () -> member.deletedFile().isEmpty());
+    deadline.await("it votes", () -> member.log().status().votes());
     assertThat(member.gauges().get("log_damages")).isPositive();
-    assertThat(member.deletedFile()).isEmpty();
   }
 
   /** Deletes the segment, or changes a byte of its first large record. */
