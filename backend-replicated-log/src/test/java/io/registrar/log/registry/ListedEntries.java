@@ -12,6 +12,8 @@ import java.util.Optional;
 
 /** Payloads by position, in place of a log. None can be read once it is closed. */
 final class ListedEntries implements HeldEntries {
+  static final Bytes UNREADABLE = Bytes.EMPTY;
+
   private final Map<Long, Bytes> payloads;
   volatile boolean closed;
   volatile int reads;
@@ -38,7 +40,7 @@ final class ListedEntries implements HeldEntries {
     List<Bytes> found = new ArrayList<>();
     for (long at = from; at <= through; at++) {
       Bytes payload = payloads.get(at);
-      if (closed || payload == null) {
+      if (closed || payload == null || payload.equals(UNREADABLE)) {
         throw new IOException("there is no entry at " + at);
       }
       found.add(payload);

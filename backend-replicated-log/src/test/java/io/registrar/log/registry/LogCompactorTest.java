@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,6 +57,7 @@ class LogCompactorTest {
   private final CompletableFuture<LogBase> cut = new CompletableFuture<>();
   private final CompletableFuture<Double> tailOverState = new CompletableFuture<>();
   private final Map<Long, Bytes> entries = new ConcurrentHashMap<>();
+  private int chunks;
   private boolean laggard;
   private volatile Runnable beforeCapture = () -> {};
 
@@ -78,6 +80,31 @@ class LogCompactorTest {
       Deadline.after(Duration.ofSeconds(20))
           .await("the warning ends", () -> compactor.warning().isEmpty());
     }
+  }
+
+  @Test
+  void anEntryThatStaysUnreadableAddsChunksOnlyOnce() throws Exception {
+    leader.apply(new StateMachine.EpochBegun(EPOCH));
+    for (int i = 0; i < 10; i++) {
+      commit("kept" + i, new byte[1_000_000]);
+    }
+    Bytes oldest = entries.put(2L, ListedEntries.UNREADABLE);
+    List<Integer> chunksBefore = new CopyOnWriteArrayList<>();
+    CompletableFuture<Optional<String>> warned = new CompletableFuture<>();
+    try (LogCompactor compactor = new LogCompactor(log(), leader, new OpenScans(leader))) {
+      beforeCapture =
+          () -> {
+            chunksBefore.add(chunks);
+            if (chunksBefore.size() == 3) {
+              warned.complete(compactor.warning());
+              entries.put(2L, oldest);
+            }
+          };
+      compactor.leads(EPOCH);
+      assertThat(cut).succeedsWithin(Duration.ofSeconds(60));
+    }
+    assertThat(chunksBefore.get(2)).isPositive().isEqualTo(chunksBefore.get(1));
+    assertThat(warned.get().orElseThrow()).contains("no entry at 2", "see 'Deleted files'");
   }
 
   @Test
@@ -158,6 +185,7 @@ class LogCompactorTest {
       }
       case "appendChunk" -> {
         Bytes chunk = (Bytes) arguments[2];
+        chunks++;
         long position = append(chunk);
         loader.load(position, chunk);
         leader.apply(new StateMachine.Chunked(position, (int) arguments[1], chunk));
