@@ -14,7 +14,7 @@ class ChunkSizesTest {
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
 
     committed.addAndGet(100_000);
-    assertThat(sizes.getAsLong()).isEqualTo(200_000);
+    assertThat(sizes.getAsLong()).isEqualTo(800_000);
     committed.addAndGet(3_000_000);
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MAX_BYTES);
     committed.addAndGet(300);
@@ -29,7 +29,7 @@ class ChunkSizesTest {
 
     committed.addAndGet(100_000);
     assertThat(sizes.shouldYield()).isTrue();
-    assertThat(sizes.getAsLong()).isEqualTo(200_000);
+    assertThat(sizes.getAsLong()).isEqualTo(800_000);
     assertThat(sizes.shouldYield()).as("the next commit may be in flight").isTrue();
 
     committed.addAndGet(3_000_000);
