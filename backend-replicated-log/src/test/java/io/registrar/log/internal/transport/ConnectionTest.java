@@ -11,13 +11,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Packets over bytes, and what may be written without waiting. */
 @Timeout(60)
@@ -61,6 +64,18 @@ class ConnectionTest {
       connection.write(new Packet(kind, Bytes.EMPTY));
       assertThat(other.read(0).kind()).isEqualTo(kind);
     }
+  }
+
+  /** Around the sizes of one write and of the first allocation, which then doubles. */
+  @ParameterizedTest
+  @ValueSource(ints = {(128 << 10) - 13, (128 << 10) + 1, 2 << 20, (2 << 20) + 1, 5_000_000})
+  void aLargePacketAndTheNextArriveAsTheyWereWritten(int size) throws Exception {
+    FutureTask<List<Packet>> reading =
+        new FutureTask<>(() -> List.of(other.read(size), other.read(size)));
+    new Thread(reading).start();
+    connection.write(frame(size));
+    connection.write(frame(3));
+    assertThat(reading.get()).containsExactly(frame(size), frame(3));
   }
 
   @Test
