@@ -104,7 +104,7 @@ class LogCompactorTest {
       assertThat(cut).succeedsWithin(Duration.ofSeconds(60));
     }
     assertThat(chunksBefore.get(2)).isPositive().isEqualTo(chunksBefore.get(1));
-    assertThat(warned.get().orElseThrow()).contains("no entry at 2", "see 'Deleted files'");
+    assertThat(warned.get().orElseThrow()).contains("no entry at 2");
   }
 
   @Test

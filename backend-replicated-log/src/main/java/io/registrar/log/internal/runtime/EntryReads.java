@@ -7,6 +7,7 @@ import io.registrar.log.internal.port.HeldEntries;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.storage.DamagedEntryException;
 import io.registrar.log.internal.storage.RecordStore;
+import io.registrar.log.internal.storage.UnreadableEntryException;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Position;
 import io.registrar.log.replica.ReplicaStatus;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +28,7 @@ final class EntryReads {
   private final ReplicaSetup setup;
   private final ReplicaDriver driver;
   private final Mailbox mailbox;
+  private final ReadFailures failures = new ReadFailures();
   private volatile Optional<Path> damaged = Optional.empty();
 
   EntryReads(ReplicaSetup setup, ReplicaDriver driver, Mailbox mailbox) {
@@ -35,7 +38,11 @@ final class EntryReads {
   }
 
   HeldEntries hold() {
-    return new Held();
+    return hold(System::nanoTime);
+  }
+
+  HeldEntries hold(LongSupplier clock) {
+    return new Held(clock);
   }
 
   /** The lost contents of a segment that an only voter has found damaged. A finding is kept. */
@@ -46,12 +53,18 @@ final class EntryReads {
   private final class Held implements HeldEntries {
     private final long recoveries = driver.metrics().recoveries();
     private final RecordStore.Hold hold = setup.store().holdEntries();
+    private final LongSupplier clock;
+
+    Held(LongSupplier clock) {
+      this.clock = clock;
+    }
 
     @Override
     public List<Bytes> payloads(long from, long through) throws IOException {
       List<Bytes> payloads = new ArrayList<>();
       while (from + payloads.size() <= through) {
-        List<Entry> entries = read(new Position(from + payloads.size()), new Position(through));
+        List<Entry> entries =
+            read(new Position(from + payloads.size()), new Position(through), clock);
         if (driver.metrics().recoveries() != recoveries) {
           throw new IOException("this member has set its log aside, and fetches it again");
         }
@@ -73,17 +86,30 @@ final class EntryReads {
     }
   }
 
-  private List<Entry> read(Position from, Position through) throws IOException {
+  private List<Entry> read(Position from, Position through, LongSupplier clock) throws IOException {
+    long began = clock.getAsLong();
     try {
-      return driver.read(from, through, Integer.MAX_VALUE);
+      List<Entry> entries = driver.read(from, through, Integer.MAX_VALUE);
+      failures.succeeded(from.value(), from.value() + entries.size());
+      return entries;
     } catch (DamagedEntryException e) {
-      mailbox.put(() -> check(from, through));
+      mailbox.put(() -> check(from, through, false));
+      throw e;
+    } catch (UnreadableEntryException e) {
+      failures.succeeded(from.value(), e.position().value());
+      if (failures.hasLasted(e.position().value(), began, clock.getAsLong())) {
+        mailbox.put(() -> check(from, e.position(), true));
+      }
       throw e;
     }
   }
 
-  /** Reads again on the replica's thread, because a reader may have raced with a recovery. */
-  private void check(Position from, Position through) throws IOException {
+  /**
+   * Reads again on the replica's thread, because a reader may have raced with a recovery.
+   *
+   * @param hasLasted whether the last of these entries has been unreadable for too long
+   */
+  private void check(Position from, Position through, boolean hasLasted) throws IOException {
     ReplicaStatus status = driver.latest();
     if (status.footing().filter(it -> !it.base().begin().isAfter(through)).isEmpty()
         || setup.directory().hasFoundAnother()) {
@@ -92,15 +118,23 @@ final class EntryReads {
     try {
       driver.read(from, through, Integer.MAX_VALUE);
     } catch (DamagedEntryException e) {
-      if (e.file().isEmpty()) {
-        LOG.debug("a reader has asked for entries of a log that was set aside", e);
-      } else if (LogMember.isOnlyVoter(status)) {
-        keepRunning(e.file().get(), e);
-      } else {
-        driver.damaged(e);
-      }
+      actOn(e, status);
     } catch (IOException e) {
-      LOG.debug("the entries cannot be read now, which proves nothing", e);
+      if (hasLasted && e instanceof UnreadableEntryException it && it.position().equals(through)) {
+        actOn(it.asDamage(), status);
+      } else {
+        LOG.debug("the entries cannot be read now, which proves nothing", e);
+      }
+    }
+  }
+
+  private void actOn(DamagedEntryException found, ReplicaStatus status) throws IOException {
+    if (found.file().isEmpty()) {
+      LOG.debug("a reader has asked for entries of a log that was set aside", found);
+    } else if (LogMember.isOnlyVoter(status)) {
+      keepRunning(found.file().get(), found);
+    } else {
+      driver.damaged(found);
     }
   }
 

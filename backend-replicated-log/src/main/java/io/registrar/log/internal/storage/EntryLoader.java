@@ -50,7 +50,7 @@ final class EntryLoader implements AutoCloseable {
       throws IOException {
     SegmentReader.Result reading;
     try {
-      reading = readerOf(location.segment()).readAt(location.offset());
+      reading = readAt(location, position);
     } catch (NoSuchFileException e) {
       if (index.find(position).isEmpty()) {
         throw new IOException("the entry at " + position + " has just been truncated", e);
@@ -91,21 +91,39 @@ final class EntryLoader implements AutoCloseable {
         "the record in " + file + " at byte " + location.offset() + " is damaged: " + what, file);
   }
 
-  private SegmentReader readerOf(long segment) throws IOException {
+  private SegmentReader.Result readAt(EntryIndex.Location location, Position position)
+      throws IOException {
     SegmentReader now = reader;
-    if (now == null || now.header().number() != segment) {
-      close();
-      String name = SegmentName.of(segment);
-      now =
-          SegmentReader.open(directory, name)
-              .orElseThrow(
-                  () ->
-                      new DamagedEntryException(
-                          "the header of " + directory.path(name) + " has changed",
-                          directory.path(name)));
-      reader = now;
+    if (now == null || now.header().number() != location.segment()) {
+      now = open(location, position);
     }
-    return now;
+    try {
+      return now.readAt(location.offset());
+    } catch (IOException e) {
+      throw unreadable(location, position, e);
+    }
+  }
+
+  private SegmentReader open(EntryIndex.Location location, Position position) throws IOException {
+    close();
+    String name = SegmentName.of(location.segment());
+    SegmentFile file = directory.openToRead(name); // its failure says nothing about the contents
+    try {
+      reader = SegmentReader.over(file, directory, name).orElse(null);
+    } catch (IOException e) {
+      throw unreadable(location, position, e);
+    }
+    if (reader == null) {
+      throw new DamagedEntryException(
+          "the header of " + directory.path(name) + " has changed", directory.path(name));
+    }
+    return reader;
+  }
+
+  /** The system's errors are plain. An interrupt or a closed channel has a class of its own. */
+  private IOException unreadable(EntryIndex.Location location, Position position, IOException e) {
+    Path file = directory.path(SegmentName.of(location.segment()));
+    return e.getClass() == IOException.class ? new UnreadableEntryException(position, file, e) : e;
   }
 
   @Override

@@ -26,7 +26,12 @@ final class SegmentReader implements Closeable {
    * @throws IncompatibleStoreException if it is of another format
    */
   static Optional<SegmentReader> open(Directory directory, String name) throws IOException {
-    SegmentFile file = directory.openToRead(name);
+    return over(directory.openToRead(name), directory, name);
+  }
+
+  /** As {@link #open}, for a file that is open already. Closes it unless a reader is returned. */
+  static Optional<SegmentReader> over(SegmentFile file, Directory directory, String name)
+      throws IOException {
     try {
       ReadBuffer window = new ReadBuffer(file);
       byte[] head = window.bytes(0, SegmentHeader.SIZE);
