@@ -116,7 +116,8 @@ final class BatchFiller {
         || (hasLeases && size > 1 && batch.decidingNanos() > LONGEST_WITH_LEASES_NANOS);
   }
 
+  /** A database's commit grows with its batch, so only a part of it is saved by sharing one. */
   private boolean isQuick(PendingBatch batch) {
-    return batch.decidingNanos() < session.lastCommitNanos() / 2;
+    return batch.decidingNanos() < session.lastCommitNanos() / (isLarge(batch) ? 3 : 2);
   }
 }
