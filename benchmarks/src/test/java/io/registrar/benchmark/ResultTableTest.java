@@ -39,7 +39,7 @@ class ResultTableTest {
   @Test
   void templateNamesExactlyTheScenariosThatExist() throws IOException {
     List<String> existing = new ArrayList<>(Scenarios.BY_NAME.keySet());
-    existing.addAll(List.of("paced-jraft", "turns"));
+    existing.addAll(List.of("calls-etcd", "paced-jraft", "turns"));
     assertThat(ResultTable.load().scenarios(List.of()))
         .map(ScenarioRunner::plain)
         .hasSameElementsAs(existing);

@@ -41,6 +41,7 @@ public final class Scenarios {
     all.put("log1", trial -> LogScenarios.callers(trial, 1));
     all.put("log3", trial -> LogScenarios.callers(trial, 3));
     all.put("electors", trial -> UseScenario.measure(trial, ElectorScenarios.start(trial)));
+    all.put("calls-log", CallScenario::run);
     all.put("paced-log3", LogScenarios::paced);
     all.put(ONE_SLOW_DISK, LogScenarios::oneSlowDisk);
     all.put(

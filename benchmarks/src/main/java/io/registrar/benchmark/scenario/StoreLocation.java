@@ -96,7 +96,7 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
   }
 
   /** An elector keeps a witness, so each process has a directory. */
-  private ElectorBuilder builder(LeaderListener listener) throws IOException {
+  ElectorBuilder builder(LeaderListener listener) throws IOException {
     StorageSource source = source();
     return LeaderElector.on(provider, Files.createTempDirectory(directory, "master"), source)
         .types(Worker.TYPE)

@@ -6,18 +6,20 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.maintenance.StatusResponse;
+import io.registrar.benchmark.harness.CallerThreads;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.harness.WriteLoad;
+import io.registrar.benchmark.harness.WriteTarget;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three members of the etcd on the PATH, and a gRPC client that talks to their leader. */
+/** Three members of the etcd on the PATH, and a gRPC client that talks to one of them. */
 final class EtcdScenario {
   private EtcdScenario() {}
 
@@ -25,17 +27,32 @@ final class EtcdScenario {
   static WriteLoad start(Trial trial) throws Exception {
     int leader = Loopback.awaitAny(startMembers(trial), EtcdScenario::requireLeader);
     SampleAgents agents = new SampleAgents(trial.options().records);
-    KV store = Client.builder().endpoints(url(leader)).build().getKVClient();
-    WriteLoad load =
-        new WriteLoad(
-            number ->
-                store.put(
-                    ByteSequence.from(agents.id(number), UTF_8),
-                    ByteSequence.from(agents.value(number))),
-            0);
+    WriteLoad load = new WriteLoad(puts(leader, agents), 0);
     load.fill(agents);
     load.warmUp(2 * trial.options().warmUpSeconds);
     return load;
+  }
+
+  /** Reports the pace of threads whose puts a follower passes on to the leader. */
+  static void atFollower(Trial trial) throws Exception {
+    List<Integer> ports = startMembers(trial);
+    int leader = Loopback.awaitAny(ports, EtcdScenario::requireLeader);
+    int follower = ports.get((ports.indexOf(leader) + 1) % ports.size());
+    SampleAgents agents = new SampleAgents(trial.options().records);
+    WriteTarget target = puts(follower, agents);
+    new WriteLoad(target, 0).fill(agents);
+    CallerThreads callers = new CallerThreads(agents.count());
+    callers.measure(target::writeAndWait, 2 * trial.options().warmUpSeconds);
+    CallerThreads.Pace pace = callers.measure(target::writeAndWait, 2 * trial.options().seconds);
+    trial.report("rate", pace.rate());
+    trial.report("latency", pace.millis());
+  }
+
+  private static WriteTarget puts(int port, SampleAgents agents) {
+    KV store = Client.builder().endpoints(url(port)).build().getKVClient();
+    return number ->
+        store.put(
+            ByteSequence.from(agents.id(number), UTF_8), ByteSequence.from(agents.value(number)));
   }
 
   /** Returns the ports for clients. */

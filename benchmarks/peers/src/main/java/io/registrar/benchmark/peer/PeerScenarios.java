@@ -24,6 +24,7 @@ public final class PeerScenarios {
     Trial.runAndExit(
         Map.ofEntries(
             Map.entry("paced-jraft", JraftScenario::paced),
+            Map.entry("calls-etcd", EtcdScenario::atFollower),
             Map.entry("turns", PeerScenarios::chart),
             Map.entry(
                 Comparison.ETCD_SCENARIO, trial -> Row.HTTP.run(trial, side(Row.OTHER, "etcd"))),
