@@ -7,12 +7,11 @@ import static java.util.stream.Collectors.joining;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.registrar.Outcome;
-import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.admin.AdminServer;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.NamedOperation;
 import io.registrar.leader.RegistrarFlags;
-import io.registrar.spi.Candidate;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
@@ -20,6 +19,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,12 +29,13 @@ import java.util.stream.Stream;
 /**
  * The program: {@code FlagServer --port=PORT --registry=NAME --work_dir=PATH}. {@code PUT /NAME}
  * with a value sets a flag, {@code GET /} shows all, and pushes changes to a client that accepts
- * server-sent events. Start several on one storage, and one of them leads: the others show what
- * they know, and send changes on to it.
+ * server-sent events. Start several on one storage, and each of them takes every request.
  */
 public final class FlagServer {
+  static final NamedOperation<Flag, Flag> SET =
+      NamedOperation.of("set-flag", Flag.class, Flag.class, SetFlag::new);
+
   private static final int OK = 200;
-  private static final int REDIRECTED = 307;
   private static final int COME_AGAIN = 503;
   private static final String EVENTS = "text/event-stream";
 
@@ -60,13 +61,12 @@ public final class FlagServer {
     int port = flags.get("port", Integer::parseInt);
     InetSocketAddress here = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     HttpServer http = HttpServer.create(here, 0);
-    String address = "http://127.0.0.1:" + here.getPort();
     LeaderElector elector =
         flags
             .elector()
             .types(Flag.TYPE)
-            .address(address)
-            .listener(registrar -> System.out.println("leads at " + address))
+            .operations(SET)
+            .listener(registrar -> System.out.println("leads at http://127.0.0.1:" + port))
             .start();
     AdminServer admin = AdminServer.start(elector, flags.admin(), OptionSpelling.ADMIN_FLAGS);
     System.out.println("admin port at " + admin.address());
@@ -119,15 +119,17 @@ public final class FlagServer {
     }
   }
 
-  private void write(HttpExchange request) throws IOException, UnavailableException {
+  private void write(HttpExchange request) throws IOException {
     Optional<Watch> hold = elector.holdLead(); // a leader that is told to stop finishes this first
     try {
-      Optional<Registrar> registrar = elector.registrar();
-      if (registrar.isPresent()) {
-        set(request, registrar.get());
-      } else {
-        sendOn(request);
-      }
+      String value = new String(request.getRequestBody().readAllBytes(), UTF_8);
+      Flag flag = new Flag(request.getRequestURI().getPath().substring(1), value);
+      Outcome<Flag> outcome = elector.applyAndWait(SET, flag, Duration.ofSeconds(20));
+      send(request, outcome instanceof Outcome.Refused<Flag> ? 400 : OK, outcome.toString());
+    } catch (RegistrarException e) { // its message says whether this may have taken effect
+      send(request, COME_AGAIN, String.valueOf(e.getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     } finally {
       hold.ifPresent(Watch::close);
     }
@@ -159,30 +161,6 @@ public final class FlagServer {
       event.append("data: " + encode(change.id(), UTF_8) + value + "\n");
     }
     return event.toString();
-  }
-
-  private static void set(HttpExchange request, Registrar registrar) throws IOException {
-    String value = new String(request.getRequestBody().readAllBytes(), UTF_8);
-    Flag flag = new Flag(request.getRequestURI().getPath().substring(1), value);
-    try {
-      Outcome<Flag> outcome = registrar.applyAndWait(new SetFlag(flag));
-      send(request, outcome instanceof Outcome.Refused<Flag> ? 400 : OK, outcome.toString());
-    } catch (RegistrarException e) { // its message says whether this may have taken effect
-      send(request, COME_AGAIN, String.valueOf(e.getMessage()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void sendOn(HttpExchange request) throws IOException, UnavailableException {
-    Optional<Candidate> leader = elector.leader();
-    if (leader.isPresent()) {
-      String there = leader.get().address() + request.getRequestURI();
-      request.getResponseHeaders().set("Location", there);
-      send(request, REDIRECTED, "the leader is at " + there);
-    } else {
-      send(request, COME_AGAIN, "nobody leads at the moment");
-    }
   }
 
   private static void send(HttpExchange request, int status, String text) throws IOException {

@@ -34,8 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FlagServerTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private final HttpClient http =
-      HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
+  private final HttpClient http = HttpClient.newHttpClient();
   private final List<ChildJvm> servers = new ArrayList<>();
   @TempDir private Path directory;
 
@@ -61,12 +60,9 @@ class FlagServerTest {
       };
       servers.add(ChildJvm.start(FlagServer.class, Duration.ofMinutes(2), given));
     }
-    List<Boolean> redirected = new ArrayList<>();
     for (int port : ports) {
       Deadline.after(PATIENCE).await("a write", () -> put(port, "a", "on").isPresent());
-      redirected.add(put(port, "a", "on").orElseThrow().previousResponse().isPresent());
     }
-    assertThat(redirected).containsExactlyInAnyOrder(true, false);
     if (OS.LINUX.isCurrentOs()) { // other systems have only 127.0.0.1
       // The port has no logins. If it listened at every address, this one would be taken too.
       new ServerSocket(ports.get(0), 1, InetAddress.getByName("127.0.0.2")).close();

@@ -52,9 +52,7 @@ class TutorialTest {
     }
     assertPageShows(0, book(1, "12A", "Ada"), book(2, "12A", "Bob"), list(3));
 
-    int port = answer(1, "PUT", "12A", "Ada").uri().getPort();
-    int leader = instances.awaitOne("one has the port that answered", id -> http.of(id) == port);
-    instances.member(leader).await("instance " + leader + " leads");
+    int leader = instances.awaitOne("one leads", this::hasLed);
     instances.member(leader).kill();
     int other = leader % 3 + 1;
     assertPageShows(
@@ -67,10 +65,9 @@ class TutorialTest {
     start(seats, leader);
     assertPageShows(2, list(leader));
 
-    int last = answer(other, "PUT", "12A", "Ada").uri().getPort();
-    Program stopped =
-        instances.member(instances.awaitOne("one has that port", id -> http.of(id) == last));
-    assertThat(WriteAtSigterm.answer(stopped.pid(), last, "/12C", "Cy"))
+    int last = instances.awaitOne("a survivor leads", id -> id != leader && hasLed(id));
+    Program stopped = instances.member(last);
+    assertThat(WriteAtSigterm.answer(stopped.pid(), http.of(last), "/12C", "Cy"))
         .contains("12C is booked for Cy");
     assertThat(stopped.awaitExit()).isEqualTo(143);
   }
@@ -88,35 +85,36 @@ class TutorialTest {
     instances.start(id, () -> new Program("seats-" + id, command));
   }
 
+  private boolean hasLed(int id) {
+    return instances.member(id).said("instance " + id + " leads");
+  }
+
   private String book(int id, String seat, String guest) {
-    return answer(id, "PUT", seat, guest).body();
+    return answer(id, "PUT", seat, guest);
   }
 
   private String list(int id) {
-    return answer(id, "GET", "", "").body();
+    return answer(id, "GET", "", "");
   }
 
-  /** Follows redirects and repeats the request, as the page's {@code retry} does. */
-  private HttpResponse<String> answer(int id, String method, String seat, String guest) {
-    URI first = URI.create(http.url(id) + "/" + seat);
-    URI next = first;
+  /** Repeats the request, as the page's {@code retry} does. */
+  private String answer(int id, String method, String seat, String guest) {
+    URI uri = URI.create(http.url(id) + "/" + seat);
     String last = "nothing";
     Deadline deadline = Deadline.after(PATIENCE);
     while (!deadline.hasPassed() && instances.member(id).isAlive()) {
       try {
-        HttpResponse<String> answer = Requests.sendAsync(method, next, guest).join();
-        if (answer.statusCode() != 307 && answer.statusCode() != 503) {
-          return answer;
+        HttpResponse<String> answer = Requests.sendAsync(method, uri, guest).join();
+        if (answer.statusCode() != 503) {
+          return answer.body();
         }
         last = answer.body();
-        next = answer.headers().firstValue("Location").map(URI::create).orElse(first);
       } catch (CompletionException notListening) {
         last = notListening.toString();
-        next = first;
       }
       LockSupport.parkNanos(50_000_000); // leaves the processors to the instances
     }
-    throw new AssertionError(first + " last answered " + last + "; " + instances.member(id));
+    throw new AssertionError(uri + " last answered " + last + "; " + instances.member(id));
   }
 
   private static String read(Path file) {

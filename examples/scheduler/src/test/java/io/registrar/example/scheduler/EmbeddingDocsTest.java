@@ -23,6 +23,7 @@ class EmbeddingDocsTest {
           "expiry.md",
           "leases.md",
           "operations.md",
+          "named-operations.md",
           "request-keys.md",
           "reading.md",
           "elector.md",
