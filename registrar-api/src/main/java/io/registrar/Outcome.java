@@ -17,7 +17,8 @@ public sealed interface Outcome<R> {
    * The operation changed records, and they are as durable as the storage promises.
    *
    * @param result the operation's return value
-   * @param version the commit that carries the change
+   * @param version the commit that carries the change; it may be a later one for a named operation
+   *     whose first answer was lost
    */
   record Applied<R>(R result, long version) implements Outcome<R> {}
 

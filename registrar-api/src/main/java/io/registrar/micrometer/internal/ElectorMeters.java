@@ -15,6 +15,8 @@ import io.registrar.leader.RegistryCopy;
 import io.registrar.leader.internal.BackupInterval;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.Terms;
+import io.registrar.leader.internal.call.CallCounts;
+import io.registrar.leader.internal.call.Calls;
 import io.registrar.record.Registry;
 import io.registrar.snapshot.LastBackup;
 import java.time.Duration;
@@ -54,6 +56,7 @@ public final class ElectorMeters {
     role();
     terms();
     registrar();
+    calls();
     overdue();
     backups();
     disk();
@@ -129,6 +132,26 @@ public final class ElectorMeters {
         "registrar.clock_ahead_ms",
         "How far the leader's clock is ahead of the second clock; 0 without one.",
         now -> now.ages().ahead().orElse(Duration.ZERO).toMillis());
+  }
+
+  private void calls() {
+    Calls calls = view.calls();
+    if (calls.server.operations().isEmpty()) {
+      return;
+    }
+    for (CallCounts.End end : CallCounts.End.values()) {
+      FunctionCounter.builder("registrar.calls", calls.counts, all -> all.ended(end))
+          .description("Calls of named operations that this master has made, by outcome.")
+          .tag("outcome", end.name().toLowerCase(Locale.ROOT))
+          .register(meters);
+    }
+    FunctionCounter.builder("registrar.call.settles", calls.counts, CallCounts::settles)
+        .description("Times a call lost its answer, and had to ask the leader what happened.")
+        .register(meters);
+    gauges.add(
+        "registrar.waiting_calls",
+        "Calls of named operations that wait on this master.",
+        () -> Optional.of(calls.waiting()));
   }
 
   private void overdue() {

@@ -231,6 +231,16 @@ class ArchitectureTest {
     }
   }
 
+  /** The protocol of calls knows the elector only as an embedder does. */
+  @ArchTest
+  static final ArchRule callsUseNoOtherPartOfTheElector =
+      noClasses()
+          .that()
+          .resideInAPackage("io.registrar.leader.internal.call")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching("io\\.registrar\\.leader\\.internal\\.(?!call\\.).*");
+
   @ArchTest
   static void theInternalPackagesKeepTheOrderOfTheManual(JavaClasses classes) throws IOException {
     String page = Files.readString(Checkout.file("docs/architecture.md"));
