@@ -16,11 +16,11 @@ final class Attempts {
 
   private final LeaderLink link;
   private final CallCounts counts;
-  private final Slot slot;
+  private final HeldSlot slot;
   private final Deadline deadline;
   private Duration patience;
 
-  Attempts(LeaderLink link, CallCounts counts, Slot slot, Deadline deadline) {
+  Attempts(LeaderLink link, CallCounts counts, HeldSlot slot, Deadline deadline) {
     this.link = link;
     this.counts = counts;
     this.slot = slot;
@@ -37,7 +37,7 @@ final class Attempts {
       if (Thread.interrupted()) {
         throw new InterruptedException("the call was interrupted, and has changed nothing");
       }
-      Deadline renewed = Deadline.after(Slot.USED);
+      Deadline renewed = Deadline.after(HeldSlot.USED);
       Reply reply;
       if (slot.usable.hasPassed()) {
         reply = send(Verb.OPEN, Request.NONE);

@@ -52,7 +52,7 @@ final class LeaderLink {
   }
 
   /** {@code NOT_DONE} if nothing was sent, and {@code IN_DOUBT} if no answer has come. */
-  Reply send(Verb verb, Slot slot, Request request, Deadline deadline, Duration patience)
+  Reply send(Verb verb, HeldSlot slot, Request request, Deadline deadline, Duration patience)
       throws InterruptedException {
     try {
       Optional<String> leader = leader();
