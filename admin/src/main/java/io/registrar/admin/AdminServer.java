@@ -2,6 +2,7 @@ package io.registrar.admin;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.admin.internal.AdminPort;
+import io.registrar.admin.internal.call.CallRoute;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.admin.internal.config.ListenFlags;
@@ -11,6 +12,7 @@ import io.registrar.internal.Library;
 import io.registrar.internal.ThisMachine;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.call.CallServer;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;
 import io.registrar.spi.OptionSpelling;
@@ -96,7 +98,12 @@ public final class AdminServer implements AutoCloseable {
     ListenFlags listen = settings.listen();
     AdminPort port = new AdminPort(settings);
     try {
-      URI listening = port.server(Extension.NONE).start();
+      CallServer calls = elector.calls().server;
+      Extension extension =
+          calls.operations().isEmpty()
+              ? Extension.NONE
+              : new CallRoute(settings, calls, port.access(), port.threads());
+      URI listening = port.server(extension).start();
       AdminServer server = new AdminServer(elector, port, listen.advertised(listening));
       // anyOf lets go of a server that is closed before its elector.
       CompletableFuture.anyOf(elector.closing(), server.closed).thenRun(server::close);

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.eclipse.jetty.server.Handler;
 
-/** What a program adds to the admin port. Only the reference master does; it is not promised. */
+/** What the reference master, or an elector's named operations, add to the port. Not promised. */
 public interface Extension {
   /** Adds nothing. */
   Extension NONE = new Extension() {};
