@@ -8,11 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.UnreachableException;
-import io.registrar.fixture.tls.CertificateAuthority;
-import io.registrar.fixture.tls.CertificateAuthority.Issued;
+import io.registrar.fixture.https.HttpsStub;
+import io.registrar.internal.TlsMaterial;
 import io.registrar.internal.login.DrawnSecret;
 import io.registrar.leader.LeaderElector;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,9 +25,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -86,7 +86,8 @@ class CallAccessTest {
     assertThat(post(leader, "X-Forwarded-For", "192.0.2.1")).isEqualTo(403);
     assertThat(leader.send("POST", "/calls", "[]", TYPE, "text/plain").statusCode()).isEqualTo(415);
     for (String body :
-        List.of("", "null", "[null]", "[{}]", "{}", "[{\"request\":{}}]", "[{\"verb\":\"hush\"}]")) {
+        List.of(
+            "", "null", "[null]", "[{}]", "{}", "[{\"request\":{}}]", "[{\"verb\":\"hush\"}]")) {
       HttpResponse<String> answer = leader.send("POST", "/calls", body, TYPE, JSON);
       assertThat(answer.statusCode()).as(body).isEqualTo(400);
       assertThat(answer.body()).doesNotContain("hush");
@@ -186,11 +187,15 @@ class CallAccessTest {
         .hasMessageContaining("instance_credential=" + file + " cannot be used");
   }
 
-  private Map<String, String> tls(Issued issued) throws Exception {
-    Map<String, String> options = new HashMap<>(masters.login(secret, own));
-    options.put("tls_cert", issued.certificate().toString());
-    options.put("tls_key", issued.key().toString());
-    options.put("tls_ca", issued.authority().toString());
+  /** A new certificate that is its own authority, and has the name of the instances' login. */
+  private Map<String, String> tls(String host) throws Exception {
+    Map<String, String> options = new HashMap<>(masters.login(secret, line("stub agent", secret)));
+    Files.writeString(Path.of(options.get("instance_credential")), "stub " + secret);
+    try (HttpsStub stub = new HttpsStub(work, host, "")) {
+      options.put("tls_cert", stub.authority().toString());
+      options.put("tls_key", stub.key().toString());
+      options.put("tls_ca", stub.authority().toString());
+    }
     return options;
   }
 
@@ -202,17 +207,19 @@ class CallAccessTest {
   @Test
   @Tag("slow")
   void aStandbyTrustsItsAuthorityAndACertificateIsNoLogin() throws Exception {
-    var authority = new CertificateAuthority(work.resolve("ours"));
-    Map<String, String> options = tls(authority.issue("master", "127.0.0.1"));
+    Map<String, String> options = tls("IP:127.0.0.1");
     EmbeddedMaster leader = masters.start(options);
 
     assertThat(masters.call(masters.start(options).elector, "x", LONG)).isEqualTo("x");
+    Path certificate = Path.of(options.get("tls_cert"));
+    TlsMaterial material =
+        TlsMaterial.read(certificate, Path.of(options.get("tls_key")), Optional.of(certificate));
+    char[] password = "stub".toCharArray();
+    KeyStore store = KeyStore.getInstance(certificate.resolveSibling("store").toFile(), password);
     var keys = KeyManagerFactory.getInstance("PKIX");
-    keys.init(load(authority.keyStore("instances")), CertificateAuthority.PASSWORD.toCharArray());
-    var trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(load(authority.trustStore()));
+    keys.init(store, password);
     SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    tls.init(keys.getKeyManagers(), new TrustManager[] {material.trust()}, null);
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(leader.admin.address() + "/calls"))
             .header(TYPE, JSON)
@@ -221,14 +228,13 @@ class CallAccessTest {
     HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
     assertThat(client.send(request, HttpResponse.BodyHandlers.ofString()).statusCode())
         .isEqualTo(403);
-    Issued foreign = new CertificateAuthority(work.resolve("theirs")).issue("m", "127.0.0.1");
-    assertWarns(tls(foreign), "its certificate must name that host");
+    assertWarns(tls("IP:127.0.0.1"), "its certificate must name that host");
   }
 
   @Test
   @Tag("slow")
   void aStandbyChecksTheHostName() throws Exception {
-    var options = tls(new CertificateAuthority(work.resolve("ours")).issue("m", "other.example"));
+    var options = tls("DNS:other.example");
     masters.start(options);
 
     assertWarns(options, "its certificate must name that host");
@@ -238,7 +244,7 @@ class CallAccessTest {
   @Tag("slow")
   void aPortThatDemandsTlsSendsNothingInTheClear() throws Exception {
     masters.start(masters.login(secret, own));
-    var options = tls(new CertificateAuthority(work.resolve("ours")).issue("m", "127.0.0.1"));
+    var options = tls("IP:127.0.0.1");
     LeaderElector standby = masters.start(options).elector;
 
     await()
@@ -249,13 +255,5 @@ class CallAccessTest {
                     .isInstanceOf(UnreachableException.class)
                     .hasMessageContaining("https://127.0.0.1"));
     assertThat(masters.runs).hasValue(0);
-  }
-
-  private static KeyStore load(Path file) throws Exception {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(file)) {
-      store.load(in, CertificateAuthority.PASSWORD.toCharArray());
-    }
-    return store;
   }
 }

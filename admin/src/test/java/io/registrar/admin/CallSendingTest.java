@@ -143,18 +143,21 @@ class CallSendingTest {
   @ValueSource(ints = {307, 403, 404})
   void aLeaderWithoutTheRouteGetsNoCallSoNoneIsInDoubt(int status) throws Exception {
     EmbeddedMaster first = masters.start(Map.of());
-    EmbeddedMaster old = leaderBehindProxy();
-    LeaderElector standby = new EmbeddedMaster(masters.neverLeading(), Map.of()).elector;
-    assertThat(masters.call(standby, "x", LONG)).isEqualTo("x");
+    LeaderElector second = leaderBehindProxy().elector;
+    LeaderElector third =
+        masters.start(Map.of("advertise_port", "" + proxy.getAddress().getPort())).elector;
+    masters.call(second, "x", LONG);
+    masters.call(third, "x", LONG);
     refusal = status;
     first.close();
-    await().atMost(LONG).until(() -> old.elector.registrar().isPresent());
+    await().atMost(LONG).until(() -> second.registrar().or(third::registrar).isPresent());
+    LeaderElector standby = second.registrar().isPresent() ? third : second;
 
-    assertThatThrownBy(() -> masters.call(standby, "y", Duration.ofSeconds(1)))
+    assertThatThrownBy(() -> masters.call(standby, "y", Duration.ofSeconds(3)))
         .isInstanceOf(UnreachableException.class);
     await().atMost(LONG).until(() -> standby.warnings().toString().contains("answers " + status));
     assertThat(bodies).containsOnly("[]");
-    assertThat(masters.runs).hasValue(1);
+    assertThat(masters.runs).hasValue(2);
   }
 
   @Test
@@ -211,7 +214,21 @@ class CallSendingTest {
   }
 
   @Test
-  void aRefusedConnectionLeavesNoDoubt() throws Exception {
+  @Tag("slow")
+  void callsGoOnOnceTheLeadersPortWorksAgain() throws Exception {
+    refusal = 404;
+    leaderBehindProxy();
+    LeaderElector standby = masters.start(Map.of()).elector;
+    await().atMost(LONG).until(() -> !standby.warnings().isEmpty());
+
+    refusal = 0;
+
+    assertThat(masters.call(standby, "x", LONG)).isEqualTo("x");
+    await().atMost(LONG).until(() -> standby.warnings().isEmpty());
+  }
+
+  @Test
+  void aRefusedConnectionLeavesNoDoubtAndIsNoReasonToWarnYet() throws Exception {
     leaderBehindProxy();
     LeaderElector standby = masters.start(Map.of()).elector;
     proxy.stop(0);

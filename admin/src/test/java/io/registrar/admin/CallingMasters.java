@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Masters with a named operation, on one storage. Those with a port call only through it. */
@@ -51,19 +50,6 @@ final class CallingMasters implements AutoCloseable {
     electors.add(elector);
     await().atMost(LONG).ignoreExceptions().until(() -> elector.leader().isPresent());
     await().atMost(LONG).until(() -> electors.stream().anyMatch(it -> it.registrar().isPresent()));
-    return elector;
-  }
-
-  /** Its address never comes. */
-  LeaderElector neverLeading() {
-    var builder = EmbeddedMaster.on(memory, work.resolve("m" + electors.size()));
-    LeaderElector elector =
-        builder
-            .address(new CompletableFuture<String>())
-            .types(EmbeddedMaster.NOTES, EmbeddedMaster.SECRETS)
-            .operations(put)
-            .start();
-    electors.add(elector);
     return elector;
   }
 

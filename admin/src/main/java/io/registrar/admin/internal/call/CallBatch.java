@@ -10,11 +10,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The calls of one request: all for one leader, and within the port's limit for a body. */
 record CallBatch(String leader, List<Waiting> calls) {
   /** A caller that gives up completes the reply itself. */
   record Waiting(String leader, byte[] json, CompletableFuture<Reply> reply) {
+    /** No call; it only has the leader's port tried again. */
+    static Waiting check(String leader) {
+      Reply silence = Reply.of(Status.NOT_DONE, "the leader has not answered");
+      return new Waiting(
+          leader,
+          new byte[0],
+          new CompletableFuture<Reply>().completeOnTimeout(silence, 5, TimeUnit.SECONDS));
+    }
+
     static Waiting of(Call call) {
       try {
         byte[] json = CallRoute.JSON.writeValueAsBytes(call);
@@ -44,8 +54,10 @@ record CallBatch(String leader, List<Waiting> calls) {
     return new CallBatch(leader, calls);
   }
 
-  CallBatch stillWaiting() {
-    return new CallBatch(leader, calls.stream().filter(it -> !it.reply().isDone()).toList());
+  /** Without the checks, and the calls whose callers have left. */
+  CallBatch stillToSend() {
+    return new CallBatch(
+        leader, calls.stream().filter(it -> it.json().length > 0 && !it.reply().isDone()).toList());
   }
 
   byte[] body() {

@@ -47,8 +47,11 @@ final class CallClient {
   private Optional<TlsMaterial> trusted = Optional.empty();
   private @Nullable Route proven;
   private volatile boolean refused;
+  private volatile Optional<Failed> failed = Optional.empty();
 
   private record Route(String leader, URI uri) {}
+
+  private record Failed(String leader, String why) {}
 
   private record Answer(HttpResponse.ResponseInfo head, InputStream body) {}
 
@@ -62,27 +65,39 @@ final class CallClient {
     return refused;
   }
 
+  /** Why the last request without calls has failed, if it was for this leader. For any thread. */
+  Optional<String> failure(String leaderId) {
+    return failed.filter(it -> it.leader().equals(leaderId)).map(Failed::why);
+  }
+
   /** Gives each call a reply. Waits for the leader only as long as a caller does. */
   void send(CallBatch batch) {
     CompletableFuture<Void> over = batch.over();
     Route route = proven;
     proven = null;
     if (route == null || !route.leader().equals(batch.leader())) {
+      Optional<String> failure;
       try {
         route = new Route(batch.leader(), find());
+        failure =
+            post(route.uri(), new CallBatch(batch.leader(), List.of()), over).map(Reply::text);
       } catch (UnavailableException e) {
         refused = false;
-        batch.fail(Status.NOT_DONE, Causes.message(e));
-        return;
+        route = null;
+        failure = Optional.of(Causes.message(e));
       }
-      Optional<Reply> failure = post(route.uri(), new CallBatch(batch.leader(), List.of()), over);
-      if (failure.isPresent()) {
-        batch.fail(Status.NOT_DONE, failure.get().text());
+      failed = failure.map(why -> new Failed(batch.leader(), why));
+      if (route == null || failure.isPresent()) {
+        batch.fail(Status.NOT_DONE, failure.orElseThrow());
         return;
       }
     }
-    post(route.uri(), batch.stillWaiting(), over).ifPresent(it -> batch.fail(it.status(), it.text()));
-    if (batch.calls().stream().allMatch(it -> isServed(it.reply()))) {
+    CallBatch calls = batch.stillToSend();
+    if (!calls.calls().isEmpty()) {
+      post(route.uri(), calls, over).ifPresent(it -> calls.fail(it.status(), it.text()));
+    }
+    batch.fail(Status.NOT_DONE, "it was only a check");
+    if (calls.calls().stream().allMatch(it -> isServed(it.reply()))) {
       proven = route;
     }
   }
@@ -111,10 +126,15 @@ final class CallClient {
       answer = exchange(uri, body, over);
     } catch (GeneralSecurityException | IllegalArgumentException | CompletionException e) {
       refused = Causes.find(e, SSLHandshakeException.class).isPresent();
-      String advice = refused ? spell("; its certificate must name that host, and {tls_ca} or else"
-          + " the JVM must trust it") : "";
+      String advice =
+          refused
+              ? spell(
+                  "; its certificate must name that host, and {tls_ca} or else"
+                      + " the JVM must trust it")
+              : "";
       String why = uri + " cannot be reached: " + (e.getCause() == null ? e : e.getCause());
-      return Optional.of(Reply.of(body.withdraw() ? Status.NOT_DONE : Status.IN_DOUBT, why + advice));
+      return Optional.of(
+          Reply.of(body.withdraw() ? Status.NOT_DONE : Status.IN_DOUBT, why + advice));
     }
     int status = answer.head().statusCode();
     refused = status != 200 && status < 500;
