@@ -2,9 +2,9 @@ package io.registrar.admin.internal.call;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.registrar.admin.internal.http.RequestBody;
-import io.registrar.leader.internal.call.Call;
-import io.registrar.leader.internal.call.Call.Reply;
-import io.registrar.leader.internal.call.Call.Status;
+import io.registrar.leader.internal.call.CallMessage;
+import io.registrar.leader.internal.call.CallMessage.Reply;
+import io.registrar.leader.internal.call.CallMessage.Status;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ record CallBatch(String leader, List<Waiting> calls) {
           new CompletableFuture<Reply>().completeOnTimeout(silence, 5, TimeUnit.SECONDS));
     }
 
-    static Waiting of(Call call) {
+    static Waiting of(CallMessage call) {
       try {
         byte[] json = CallRoute.JSON.writeValueAsBytes(call);
         return new Waiting(call.leader(), json, new CompletableFuture<>());

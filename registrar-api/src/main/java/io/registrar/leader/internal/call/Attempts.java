@@ -1,9 +1,9 @@
 package io.registrar.leader.internal.call;
 
-import io.registrar.leader.internal.call.Call.Reply;
-import io.registrar.leader.internal.call.Call.Request;
-import io.registrar.leader.internal.call.Call.Status;
-import io.registrar.leader.internal.call.Call.Verb;
+import io.registrar.leader.internal.call.CallMessage.Reply;
+import io.registrar.leader.internal.call.CallMessage.Request;
+import io.registrar.leader.internal.call.CallMessage.Status;
+import io.registrar.leader.internal.call.CallMessage.Verb;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 

@@ -2,10 +2,10 @@ package io.registrar.leader.internal.call;
 
 import io.registrar.internal.Causes;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.call.Call.Reply;
-import io.registrar.leader.internal.call.Call.Request;
-import io.registrar.leader.internal.call.Call.Status;
-import io.registrar.leader.internal.call.Call.Verb;
+import io.registrar.leader.internal.call.CallMessage.Reply;
+import io.registrar.leader.internal.call.CallMessage.Request;
+import io.registrar.leader.internal.call.CallMessage.Status;
+import io.registrar.leader.internal.call.CallMessage.Verb;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -34,7 +34,7 @@ final class LeaderLink {
   private final LeaderElector elector;
   private final CallServer own;
   private final Future<?> closing;
-  volatile Function<Call, CompletableFuture<Reply>> toAnother = LeaderLink::inProcess;
+  volatile Function<CallMessage, CompletableFuture<Reply>> toAnother = LeaderLink::inProcess;
 
   /** How long a call first waits for another master, before it takes the answer for lost. */
   volatile Duration firstPatience = Duration.ofSeconds(5);
@@ -59,7 +59,7 @@ final class LeaderLink {
       if (leader.isEmpty() || deadline.hasPassed()) {
         return Reply.of(Status.NOT_DONE, "no leader is known");
       }
-      Call call = new Call(leader.get(), verb, slot.id, slot.number, request);
+      CallMessage call = new CallMessage(leader.get(), verb, slot.id, slot.number, request);
       return elector.registrar().isPresent() // no answer of this master's own gets lost
           ? await(own.serve(call), call, deadline)
           : await(toAnother.apply(call), call, deadline.atMost(patience));
@@ -68,7 +68,7 @@ final class LeaderLink {
     }
   }
 
-  private Reply await(CompletableFuture<Reply> answer, Call call, Deadline until)
+  private Reply await(CompletableFuture<Reply> answer, CallMessage call, Deadline until)
       throws InterruptedException, ExecutionException {
     try {
       while (true) {
@@ -96,7 +96,7 @@ final class LeaderLink {
     }
   }
 
-  static CompletableFuture<Reply> inProcess(Call call) {
+  static CompletableFuture<Reply> inProcess(CallMessage call) {
     CallServer leader = IN_PROCESS.get(call.leader());
     return leader == null
         ? CallServer.now(Status.NOT_DONE, "this master needs an admin port to call the leader")

@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.Outcome;
 import io.registrar.fixture.junit.ThisRun;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.call.Call.Reply;
+import io.registrar.leader.internal.call.CallMessage.Reply;
 import io.registrar.leader.internal.call.Instances.Counter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ class FaultyLinkTest {
 
   private final long seed = ThisRun.seed(1);
   private final Random random = new Random(seed);
-  private final Queue<Call> late = new ConcurrentLinkedQueue<>();
+  private final Queue<CallMessage> late = new ConcurrentLinkedQueue<>();
 
   @Test
   @Tag("slow")
@@ -119,8 +119,8 @@ class FaultyLinkTest {
         .orElse(false);
   }
 
-  private CompletableFuture<Reply> faulty(Call call) {
-    Call overdue = random.nextInt(4) == 0 ? late.poll() : null;
+  private CompletableFuture<Reply> faulty(CallMessage call) {
+    CallMessage overdue = random.nextInt(4) == 0 ? late.poll() : null;
     if (overdue != null) {
       LeaderLink.inProcess(overdue).join();
     }

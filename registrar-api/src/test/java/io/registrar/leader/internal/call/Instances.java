@@ -9,8 +9,8 @@ import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.NamedOperation;
 import io.registrar.leader.internal.ElectorView;
-import io.registrar.leader.internal.call.Call.Reply;
-import io.registrar.leader.internal.call.Call.Status;
+import io.registrar.leader.internal.call.CallMessage.Reply;
+import io.registrar.leader.internal.call.CallMessage.Status;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.RecordType;
 import io.registrar.spi.Batch;
@@ -110,12 +110,12 @@ final class Instances implements AutoCloseable {
   }
 
   /** The next run takes this way, and all other messages the usual one. */
-  static void onNextRun(LeaderElector caller, Function<Call, CompletableFuture<Reply>> way) {
+  static void onNextRun(LeaderElector caller, Function<CallMessage, CompletableFuture<Reply>> way) {
     AtomicBoolean due = new AtomicBoolean(true);
     calls(caller)
         .sendThrough(
             call ->
-                call.verb() == Call.Verb.RUN && due.getAndSet(false)
+                call.verb() == CallMessage.Verb.RUN && due.getAndSet(false)
                     ? way.apply(call)
                     : LeaderLink.inProcess(call));
   }
@@ -125,7 +125,7 @@ final class Instances implements AutoCloseable {
   }
 
   /** Delivers a call, and loses its reply after an event. */
-  static Function<Call, CompletableFuture<Reply>> replyLostAfter(Runnable event) {
+  static Function<CallMessage, CompletableFuture<Reply>> replyLostAfter(Runnable event) {
     return call -> {
       LeaderLink.inProcess(call).join();
       event.run();

@@ -22,7 +22,7 @@ import io.registrar.Registrar;
 import io.registrar.UnreachableException;
 import io.registrar.internal.expiry.Receipt;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.call.Call.Status;
+import io.registrar.leader.internal.call.CallMessage.Status;
 import io.registrar.leader.internal.call.Instances.Counter;
 import io.registrar.testing.SettableClock;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ class LostAnswerTest {
     Registrar leads = instances.start(ADD).awaitLead(LONG);
     LeaderElector standby = instances.start(ADD);
     leads.applyAndWait(Instances.add("closed")).result();
-    List<Call> late = new ArrayList<>();
+    List<CallMessage> late = new ArrayList<>();
     onNextRun(
         standby,
         call -> {
@@ -132,7 +132,7 @@ class LostAnswerTest {
     LeaderElector leader =
         instances.start(it -> it.operations(ADD).options(options -> options.trustedClock(clock)));
     LeaderElector standby = instances.start(ADD);
-    List<Call> sent = new ArrayList<>();
+    List<CallMessage> sent = new ArrayList<>();
     onNextRun(
         standby,
         call -> {
@@ -184,7 +184,8 @@ class LostAnswerTest {
   @Test
   void onlyTheMasterThatIsNamedServesACall() throws Exception {
     LeaderElector leader = instances.start(ADD);
-    Call call = new Call("another", Call.Verb.OPEN, "", 0, Call.Request.NONE);
+    CallMessage call =
+        new CallMessage("another", CallMessage.Verb.OPEN, "", 0, CallMessage.Request.NONE);
 
     assertThat(calls(leader).server.serve(call).get().status()).isEqualTo(Status.NOT_DONE);
     assertThat(receipts(leader)).isZero();
@@ -276,7 +277,8 @@ class LostAnswerTest {
 
   private static String openedBy(LeaderElector leader) throws Exception {
     String id = leader.leader().orElseThrow().id();
-    return LeaderLink.inProcess(new Call(id, Call.Verb.OPEN, "", 0, Call.Request.NONE))
+    return LeaderLink.inProcess(
+            new CallMessage(id, CallMessage.Verb.OPEN, "", 0, CallMessage.Request.NONE))
         .get()
         .text();
   }

@@ -14,7 +14,7 @@ import io.registrar.Refusal;
 import io.registrar.UnreachableException;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.NamedOperation;
-import io.registrar.leader.internal.call.Call.Status;
+import io.registrar.leader.internal.call.CallMessage.Status;
 import io.registrar.record.Migration;
 import java.nio.file.Path;
 import java.util.List;

@@ -9,7 +9,7 @@ package io.registrar.leader.internal.call;
  * @param number rises with each {@code RUN} in the slot
  * @param request empty, except for {@code RUN}
  */
-public record Call(String leader, Verb verb, String slot, long number, Request request) {
+public record CallMessage(String leader, Verb verb, String slot, long number, Request request) {
   public enum Verb {
     /** Changes nothing; shows that the leader can be called. */
     PING,
