@@ -218,6 +218,13 @@ final class Campaign implements AutoCloseable {
   private void settle() throws Exception {
     awaitLeader();
     await("all masters are members", () -> moves.finish() && operator.completeMembers());
+    long whole = history.now();
+    await(
+        "every master has a named call acknowledged",
+        () ->
+            cluster.masters().stream()
+                .map(Master::conversation)
+                .allMatch(to -> to.filter(it -> it.hasCalledSince(whole)).isPresent()));
     clients.rest(true);
     await("every write is answered", () -> conversations().allMatch(it -> it.unanswered() == 0));
     await("every listener has the final state", this::listenersAgree);

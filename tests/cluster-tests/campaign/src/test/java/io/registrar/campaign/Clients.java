@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Write, compare and set, repeat, renew and read at all masters: steadily, and in bursts that
+ * Write, compare and set, repeat, call, renew and read at all masters: steadily, and in bursts that
  * overlap batches.
  */
 final class Clients {
@@ -57,6 +57,10 @@ final class Clients {
             .conversation()
             .filter(to -> to.unanswered() < MOST_UNANSWERED)
             .ifPresent(to -> repeats.take(master.leads() ? 50 : 1).forEach(to::write));
+      }
+      // A call from any master would make a doomed leader commit.
+      if (!resting && doomed.isEmpty() && random.nextBoolean()) {
+        master.conversation().ifPresent(this::call);
       }
       if (master.leads() && random.nextInt(150) < pace) {
         burst(master);
@@ -110,11 +114,26 @@ final class Clients {
   private void send(Master master, int count, int mostBytes) {
     Optional<Conversation> to = master.conversation();
     for (int i = 0; i < count && to.isPresent() && to.get().unanswered() < MOST_UNANSWERED; i++) {
-      int cell = random.nextInt(CELLS);
-      long expected = random.nextInt(3) == 0 ? lastSent[cell] : Write.ANY;
-      int bytes = random.nextInt(10) == 0 ? Write.REMOVE : random.nextInt(mostBytes);
-      to.get().write(new Write(++number, cell, expected, bytes));
-      lastSent[cell] = bytes == Write.REMOVE ? 0 : number;
+      to.get().write(next(mostBytes));
     }
+  }
+
+  /** Never under a key, which would hide a second effect. */
+  private void call(Conversation to) {
+    if (to.hasIdleCaller()) {
+      while (Write.hasKey(number + 1)) {
+        number++;
+      }
+      to.call(next(100));
+    }
+  }
+
+  private Write next(int mostBytes) {
+    int cell = random.nextInt(CELLS);
+    long expected = random.nextInt(3) == 0 ? lastSent[cell] : Write.ANY;
+    int bytes = random.nextInt(10) == 0 ? Write.REMOVE : random.nextInt(mostBytes);
+    Write write = new Write(++number, cell, expected, bytes);
+    lastSent[cell] = bytes == Write.REMOVE ? 0 : number;
+    return write;
   }
 }

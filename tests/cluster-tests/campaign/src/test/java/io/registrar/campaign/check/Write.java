@@ -15,7 +15,11 @@ public record Write(long number, int cell, long expected, int bytes) {
   static final int KEYED_EVERY = 8;
 
   /** Ever fewer have one, so that the receipts of a long campaign do not look like a leak. */
-  public boolean hasKey() {
+  public static boolean hasKey(long number) {
     return number % (KEYED_EVERY * (1 + number / 50_000)) == 0;
+  }
+
+  public boolean hasKey() {
+    return hasKey(number);
   }
 }

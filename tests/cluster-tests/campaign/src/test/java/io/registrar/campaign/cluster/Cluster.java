@@ -44,6 +44,9 @@ public final class Cluster implements AutoCloseable {
       masters.add(new Master(id, home, judges, events, moments));
     }
     site = engine.site(home, masters);
+    for (Master master : masters) {
+      site.link(masters, master.machine(), master.adminPort());
+    }
     Runtime.getRuntime().addShutdownHook(atExit); // a paused process would not notice the end
   }
 

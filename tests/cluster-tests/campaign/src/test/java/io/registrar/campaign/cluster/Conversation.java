@@ -12,15 +12,18 @@ import io.registrar.campaign.check.State;
 import io.registrar.campaign.check.Usage;
 import io.registrar.campaign.check.Violation;
 import io.registrar.campaign.check.Write;
+import io.registrar.campaign.embedder.Embedder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +50,9 @@ public final class Conversation {
   private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
   private final Map<Long, Call> unanswered = new HashMap<>();
   private final NavigableSet<Long> currentReads = new TreeSet<>(); // when those under way began
+  private final Set<Long> named = new HashSet<>(); // those of the unanswered that are named calls
   private long lastCurrentRead = -1;
+  private long lastNamedCall = -1;
   private final List<Usage> usage = new CopyOnWriteArrayList<>();
   private final AtomicBoolean reading = new AtomicBoolean();
   private volatile Optional<String> adminPort = Optional.empty();
@@ -77,12 +82,32 @@ public final class Conversation {
   }
 
   /** Returns false if the process has ended. */
-  public synchronized boolean write(Write write) {
+  public boolean write(Write write) {
+    return ask("write ", write);
+  }
+
+  public synchronized boolean hasIdleCaller() {
+    return named.size() < Embedder.CALLERS;
+  }
+
+  /** Writes through the named operation, whether the master leads or not. */
+  public synchronized void call(Write write) {
+    if (ask("call ", write)) {
+      named.add(write.number());
+    }
+  }
+
+  /** Whether a named call that began after this time has been acknowledged. */
+  public synchronized boolean hasCalledSince(long time) {
+    return lastNamedCall > time;
+  }
+
+  private synchronized boolean ask(String verb, Write write) {
     if (!ended) {
       unanswered.put(
           write.number(), new Call(write, master, history.now(), 0, new Answer.Unknown("died")));
       requests.add(
-          "write "
+          verb
               + write.number()
               + " "
               + write.cell()
@@ -218,8 +243,12 @@ public final class Conversation {
         line.substring(Math.min(line.length(), words[0].length() + words[1].length() + 2));
     switch (words[1]) {
       case "applied" -> {
+        boolean asLeader = !isNamed(number(words, 2));
         answer(run, words, new Answer.Applied(number(words, 3), number(words, 4)));
-        moments.accept(Moment.ACKNOWLEDGED); // without the lock: listeners call other conversations
+        if (asLeader) {
+          // Without the lock: listeners call other conversations.
+          moments.accept(Moment.ACKNOWLEDGED);
+        }
       }
       case "pulse" -> terms.pulse(rest);
       case "begins" -> terms.begins();
@@ -277,10 +306,17 @@ public final class Conversation {
     }
   }
 
+  private synchronized boolean isNamed(long write) {
+    return named.contains(write);
+  }
+
   private synchronized void answer(String run, String[] words, Answer answer) {
     Call call = unanswered.remove(number(words, 2));
     history.add(new Call(call.write(), run.intern(), call.began(), history.now(), answer));
-    if (answer instanceof Answer.Applied) {
+    boolean wasNamed = named.remove(call.write().number());
+    if (answer instanceof Answer.Applied && wasNamed) {
+      lastNamedCall = Math.max(lastNamedCall, call.began()); // it does not show who leads
+    } else if (answer instanceof Answer.Applied) {
       judges.deposed().acknowledged(master, call.began(), history.now());
     }
   }

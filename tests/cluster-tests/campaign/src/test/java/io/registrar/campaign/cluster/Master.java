@@ -2,6 +2,7 @@ package io.registrar.campaign.cluster;
 
 import io.registrar.campaign.check.Judges;
 import io.registrar.campaign.embedder.Embedder;
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.tck.fault.FileDamage;
 import java.io.File;
 import java.io.IOException;
@@ -22,6 +23,7 @@ public final class Master {
   private static final List<String> OPTIONS = List.of("-XX:MaxDirectMemorySize=10M");
 
   private final int id;
+  private final int adminPort = FreePorts.next();
   private final Path work;
   private final Path settings;
   private final Machine machine;
@@ -45,7 +47,8 @@ public final class Master {
                 Embedder.class,
                 work.toString(),
                 settings.toString(),
-                toString()));
+                toString(),
+                Integer.toString(adminPort)));
     machine.talkTo(
         process ->
             conversations.add(
@@ -61,6 +64,11 @@ public final class Master {
   /** From 1. */
   public int id() {
     return id;
+  }
+
+  /** The same for all its processes, so that the others' links to it last. */
+  int adminPort() {
+    return adminPort;
   }
 
   public Path work() {

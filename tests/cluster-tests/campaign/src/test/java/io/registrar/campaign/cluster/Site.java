@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 
-/** The servers of a storage, and the links by which masters reach it. */
+/** The servers of a storage, and the links by which masters reach it and each other. */
 public abstract class Site implements AutoCloseable {
   private final List<Machine> servers = new ArrayList<>();
   private final List<Link> links = new CopyOnWriteArrayList<>();

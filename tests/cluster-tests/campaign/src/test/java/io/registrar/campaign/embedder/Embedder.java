@@ -18,6 +18,7 @@ import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
+import io.registrar.leader.NamedOperation;
 import io.registrar.record.Registry;
 import io.registrar.spi.UnavailableException;
 import java.io.BufferedReader;
@@ -34,18 +35,29 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * A master that takes requests on its standard input, and reports on its standard output.
  *
- * <p>Its arguments are its work directory, a file of settings, one {@code name=value} a line, and
- * its name. New settings make it start another elector, unless this one has moved the registry
- * there. It waits for them when the registry has moved, and exits after any other end of its
- * elector.
+ * <p>Its arguments are its work directory, a file of settings, one {@code name=value} a line, its
+ * name and its admin port. New settings make it start another elector, unless this one has moved
+ * the registry there. It waits for them when the registry has moved, and exits after any other end
+ * of its elector.
  */
 public final class Embedder implements LeaderListener {
+  /** So many calls of the named operation may be under way at once. */
+  public static final int CALLERS = 16;
+
+  /** Outlasts most failovers, but not the longest faults. */
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
+
+  private static final NamedOperation<Write, String> WRITE =
+      NamedOperation.of("write", Write.class, String.class, Apply::new);
+
   /** Longer than any step of the clocks, since a fault may make all of them wrong at once. */
   private static final Duration RECEIPTS_KEPT = Duration.ofDays(3 * 365);
 
@@ -71,6 +83,7 @@ public final class Embedder implements LeaderListener {
         LeaderElector.on(storage, work, settings)
             .name(registry)
             .types(Entry.TYPE)
+            .operations(WRITE)
             .options(
                 // One witness file through all moves.
                 options -> options.types(leases.types()).witness(Witness.in(work, storage)))
@@ -90,15 +103,16 @@ public final class Embedder implements LeaderListener {
     Path file = Path.of(arguments[1]);
     while (true) {
       Embedder master = new Embedder(Path.of(arguments[0]), Files.readAllLines(file), arguments[2]);
-      master.runUntilReconfigured(file);
+      master.runUntilReconfigured(file, arguments[3]);
       master.say("health CLOSING"); // a disk that hangs may hold that up
       master.elector.close();
     }
   }
 
-  private void runUntilReconfigured(Path file) throws IOException, InterruptedException {
+  private void runUntilReconfigured(Path file, String port)
+      throws IOException, InterruptedException {
     current = Optional.of(this);
-    say("started " + AdminServer.start(elector, Map.of("port", "0")).address());
+    say("started " + AdminServer.start(elector, Map.of("port", port)).address());
     elector.watch(Entry.TYPE, new Mirror(this::say));
     leases.expiring().forEach(type -> elector.watch(type, leases::hear));
     while (true) {
@@ -145,6 +159,9 @@ public final class Embedder implements LeaderListener {
 
   private static void serve() {
     ExecutorService reads = Executors.newFixedThreadPool(10); // no read waits for a thread
+    ThreadPoolExecutor callers =
+        new ThreadPoolExecutor(CALLERS, CALLERS, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+    callers.prestartAllCoreThreads(); // later ones would look like a leak
     RunningTime time = new RunningTime();
     new BufferedReader(new InputStreamReader(System.in, UTF_8))
         .lines()
@@ -153,13 +170,8 @@ public final class Embedder implements LeaderListener {
             words -> {
               Embedder master = current.orElseThrow();
               switch (words[0]) {
-                case "write" ->
-                    master.write(
-                        new Write(
-                            Long.parseLong(words[1]),
-                            Integer.parseInt(words[2]),
-                            Long.parseLong(words[3]),
-                            Integer.parseInt(words[4])));
+                case "write" -> master.write(parse(words));
+                case "call" -> callers.execute(() -> master.call(parse(words)));
                 case "renew" -> master.renew(Integer.parseInt(words[1]));
                 case "read" -> reads.execute(master::read);
                 case "current" -> reads.execute(() -> master.readCurrent(words[1], time));
@@ -170,6 +182,22 @@ public final class Embedder implements LeaderListener {
               }
             });
     Runtime.getRuntime().halt(0); // the campaign is gone
+  }
+
+  private static Write parse(String[] words) {
+    return new Write(
+        Long.parseLong(words[1]),
+        Integer.parseInt(words[2]),
+        Long.parseLong(words[3]),
+        Integer.parseInt(words[4]));
+  }
+
+  private void call(Write write) {
+    try {
+      answer(write.number(), elector.applyAndWait(WRITE, write, CALL_TIMEOUT), null);
+    } catch (RegistrarException | InterruptedException | RuntimeException e) {
+      answer(write.number(), null, e);
+    }
   }
 
   private void write(Write write) {
