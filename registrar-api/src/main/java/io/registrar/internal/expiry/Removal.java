@@ -42,12 +42,19 @@ record Removal<V>(
     Duration extension = queue.extension(foundAtMillis);
     int removed = 0;
     for (Stamped one : due) {
-      if ((extension.isZero() || !one.isWithin(extension, edit.now())) && isUnchanged(edit, one)) {
+      if (!mustWait(one, extension, edit) && isUnchanged(edit, one)) {
         remove(edit, one);
         removed++;
       }
     }
     return removed;
+  }
+
+  private static boolean mustWait(Stamped one, Duration extension, Draft edit) {
+    // The clock may have been stepped back since the timer was found due.
+    return one.isTimer()
+        ? edit.now().isBefore(one.stamp())
+        : !extension.isZero() && one.isWithin(extension, edit.now());
   }
 
   private void remove(Draft edit, Stamped one) throws Refusal {
