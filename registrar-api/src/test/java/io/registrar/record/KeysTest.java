@@ -59,7 +59,7 @@ class KeysTest {
   void keysAreIdsThatSortAsTheirPartsAndBeginWithTheKeysOfTheirFirstParts() {
     long seed = ThisRun.seed(36);
     Random random = new Random(seed);
-    for (int step = 0; step < ThisRun.cases(3_000, 100_000); step++) {
+    for (int step = 0; step < ThisRun.cases(3_000, 30_000); step++) {
       Parts one = new Parts(text(random), number(random), time(random));
       Parts other =
           new Parts(

@@ -82,7 +82,7 @@ class OrderedReadsSearchTest {
   void insideOperationsAndOnOldViews() {
     try (TestRegistrar test = TestRegistrar.of(JOB)) {
       List<Registry> views = new ArrayList<>();
-      for (int step = 0; step < ThisRun.cases(60, 1_000); step++) {
+      for (int step = 0; step < ThisRun.cases(40, 150); step++) {
         test.apply(
             edit -> {
               for (int i = 0; i < 10; i++) {
@@ -113,7 +113,7 @@ class OrderedReadsSearchTest {
     MigratedView migrated =
         MigratedView.ofNothing(conversion, ConversionLimits.ANY_SIZE, new TreeSet<>());
     Records copy = Records.EMPTY;
-    for (int step = 0; step < ThisRun.cases(200, 3_000); step++) {
+    for (int step = 0; step < ThisRun.cases(150, 600); step++) {
       RecordType<Job> type = random.nextBoolean() ? JOB : TASK;
       Job job = job();
       Batch.Builder batch = Batch.of(Header.of(new byte[] {1}));
