@@ -1,11 +1,14 @@
 package io.registrar.benchmark.scenario;
 
 import io.registrar.Operation;
+import io.registrar.Refusal;
 import io.registrar.Registrar;
+import io.registrar.RegistryEdit;
 import io.registrar.RequestKey;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.leader.LeaderElector;
 import io.registrar.record.Agent;
+import io.registrar.record.Keys;
 import io.registrar.record.RecordIndex;
 import io.registrar.record.RecordType;
 import io.registrar.watch.Watch;
@@ -29,12 +32,17 @@ final class WideLibrary {
   private static final RecordType<Lock> LOCKS =
       RecordType.json("lease", Lock.class, Lock::id)
           .expiring(lock -> Optional.of(lock.renewed()), Duration.ofSeconds(1));
+  private static final RecordType<Task> TASKS = RecordType.json("task", Task.class, Task::id);
+  private static final RecordIndex<Task> QUEUE =
+      RecordIndex.of(TASKS, task -> Set.of(Keys.of(-task.priority())));
 
   private final WideScenario times;
   private final int size;
   private long next;
 
   record Lock(String id, long token, Instant renewed) {}
+
+  record Task(String id, int priority) {}
 
   WideLibrary(WideScenario times, int size) {
     this.times = times;
@@ -46,7 +54,7 @@ final class WideLibrary {
     try (LeaderElector elector =
         LeaderElector.on("replicated_log", Files.createDirectories(directory), Map.of())
             .types(types.toArray(RecordType<?>[]::new))
-            .types(LOCKS)
+            .types(LOCKS, TASKS)
             .start()) {
       Registrar registrar = elector.awaitLead(WITHIN);
       SampleAgents agents = new SampleAgents(size);
@@ -54,6 +62,9 @@ final class WideLibrary {
       for (Shape<?> shape : Shape.ALL) {
         measure(elector, registrar, shape);
       }
+      fill(registrar, TASKS, size, n -> new Task(Keys.of(0, n), n % 10));
+      registrar.applyAndWait(WideLibrary::takeAndRequeue).result(); // builds the index
+      times.repeat("queue", () -> registrar.applyAndWait(WideLibrary::takeAndRequeue).result());
       times.repeat("current", () -> elector.current(WITHIN));
       times.repeat("lock", () -> registrar.applyAndWait(lock("one")).result());
       registrar.applyAndWait(lock("last")).result();
@@ -117,6 +128,14 @@ final class WideLibrary {
       edit.put(shape.type(), value);
       return id;
     };
+  }
+
+  /** The head goes to the end of its priority, so that the queue keeps its length. */
+  private static String takeAndRequeue(RegistryEdit edit) throws Refusal {
+    Task head = edit.range(QUEUE, "", "").findFirst().orElseThrow();
+    edit.remove(TASKS, head.id());
+    edit.put(TASKS, new Task(Keys.of(edit.fencingToken()), head.priority()));
+    return head.id();
   }
 
   private static Operation<Long> lock(String id) {

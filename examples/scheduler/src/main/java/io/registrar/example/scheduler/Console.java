@@ -24,22 +24,23 @@ final class Console {
     if (words[0].equals("renew-all") && words.length > 1 && words.length % 2 == 1) {
       return renewAll(words);
     }
+    int priority = List.of("submit", "urgent").indexOf(words[0]);
     return switch (words[0] + " " + (words.length - 1)) {
       case "worker 1" -> said(scheduler.register(words[1], HERE));
-      case "next 1" -> said(scheduler.next(words[1]));
-      case "lease 1" -> said(scheduler.lease(words[1]));
+      case "next 1" -> said(scheduler.perform(new StartJob(words[1])));
+      case "lease 1" -> said(scheduler.perform(new LeaseJob(words[1])));
       case "renew 2" ->
           words[2].matches(TOKEN)
-              ? said(scheduler.renew(words[1], Long.parseLong(words[2])))
+              ? said(scheduler.perform(new RenewLease(words[1], Long.parseLong(words[2]))))
               : "refused: '" + words[2] + "' is not a token";
       case "events 1" -> scheduler.eventsAfter(words[1]).toString();
-      case "done 3" -> said(scheduler.done(words[1], words[2], words[3]));
+      case "done 3" -> said(scheduler.perform(new FinishJob(words[1], words[2], words[3])));
       case "jobs 0" -> scheduler.jobs().toString();
       default ->
-          words[0].equals("submit") && words.length > 1
-              ? said(scheduler.submit(line.strip().substring("submit ".length())))
-              : "worker NAME | submit COMMAND | next NAME | done JOB NAME RESULT | jobs"
-                  + " | lease NAME | renew JOB TOKEN | renew-all JOB TOKEN [JOB TOKEN]..."
+          priority >= 0 && words.length > 1
+              ? said(scheduler.submit(line.strip().split("\\s", 2)[1], priority))
+              : "worker NAME | submit COMMAND | urgent COMMAND | next NAME | done JOB NAME RESULT"
+                  + " | jobs | lease NAME | renew JOB TOKEN | renew-all JOB TOKEN [JOB TOKEN]..."
                   + " | events AFTER_ID";
     };
   }
@@ -52,7 +53,7 @@ final class Console {
       }
       renewals.add(new RenewLease(words[i - 1], Long.parseLong(words[i])));
     }
-    return said(scheduler.renewAll(renewals));
+    return said(scheduler.perform(new RenewLeases(renewals)));
   }
 
   private static <R> String said(CompletableFuture<Outcome<R>> coming)

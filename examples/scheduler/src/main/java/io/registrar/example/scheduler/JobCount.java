@@ -2,11 +2,7 @@ package io.registrar.example.scheduler;
 
 import io.registrar.record.RecordType;
 
-/**
- * A singleton counter of submitted jobs, so that no job number is reused.
- *
- * @param submitted the number of the last job
- */
+/** The number of the last submitted job, so that no number is reused. There is one such record. */
 record JobCount(long submitted) {
   static final String ID = "jobs";
   static final RecordType<JobCount> TYPE =

@@ -34,34 +34,17 @@ final class Scheduler {
   }
 
   /** Submits a job under the next number. An operation this small needs no class of its own. */
-  CompletableFuture<Outcome<Job>> submit(String command) {
+  CompletableFuture<Outcome<Job>> submit(String command, int priority) {
     return perform(
         edit -> {
           long number =
               1 + edit.get(JobCount.TYPE, JobCount.ID).map(JobCount::submitted).orElse(0L);
-          Job job =
-              new Job(
-                  String.format(Locale.ROOT, "job-%012d", number), command, Optional.empty(), 0);
+          String id = String.format(Locale.ROOT, "job-%012d", number);
+          Job job = new Job(id, command, priority, Optional.empty(), Optional.empty());
           edit.put(JobCount.TYPE, new JobCount(number));
           edit.put(Job.TYPE, job);
           return job;
         });
-  }
-
-  CompletableFuture<Outcome<Optional<Job>>> next(String worker) {
-    return perform(new StartJob(worker));
-  }
-
-  CompletableFuture<Outcome<Optional<Lease>>> lease(String worker) {
-    return perform(new LeaseJob(worker));
-  }
-
-  CompletableFuture<Outcome<Lease>> renew(String job, long token) {
-    return perform(new RenewLease(job, token));
-  }
-
-  CompletableFuture<Outcome<List<Lease>>> renewAll(List<RenewLease> renewals) {
-    return perform(new RenewLeases(renewals));
   }
 
   /** The events after the one with this id, oldest first. */
@@ -69,16 +52,12 @@ final class Scheduler {
     return registrar.registry().after(JobEvent.TYPE, id).toList();
   }
 
-  CompletableFuture<Outcome<Job>> done(String job, String worker, String result) {
-    return perform(new FinishJob(job, worker, result));
-  }
-
   /** The jobs that are still to be done, oldest first. */
   List<Job> jobs() {
     return registrar.registry().all(Job.TYPE).toList();
   }
 
-  private <R> CompletableFuture<Outcome<R>> perform(Operation<R> operation) {
+  <R> CompletableFuture<Outcome<R>> perform(Operation<R> operation) {
     return registrar.apply(operation);
   }
 }

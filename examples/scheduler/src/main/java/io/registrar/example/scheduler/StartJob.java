@@ -8,7 +8,7 @@ import io.registrar.record.AgentState;
 import java.util.Optional;
 
 /**
- * Assigns a worker the oldest free job, if any. An unreachable worker's job is thus reassigned
+ * Assigns a worker the first free job, if any. An unreachable worker's job is thus reassigned
  * without first updating its record.
  *
  * <p>Refused if the worker is not registered.
@@ -19,16 +19,16 @@ record StartJob(String worker) implements Operation<Optional<Job>> {
     if (!isRegistered(edit, worker)) {
       throw new Refusal(Refusal.Cause.UNKNOWN, "no worker '" + worker + "' is registered");
     }
-    Optional<Job> given = oldestFree(edit).map(job -> job.givenTo(worker));
+    Optional<Job> given = firstFree(edit).map(job -> job.givenTo(worker, edit.now()));
     if (given.isPresent()) {
       edit.put(Job.TYPE, given.get());
     }
     return given;
   }
 
-  /** The oldest job that neither a lease nor a registered worker holds. */
-  static Optional<Job> oldestFree(RegistryEdit edit) throws Refusal {
-    for (Job job : (Iterable<Job>) edit.all(Job.TYPE)::iterator) {
+  /** The first job of the queue that neither a lease nor a registered worker holds. */
+  static Optional<Job> firstFree(RegistryEdit edit) throws Refusal {
+    for (Job job : (Iterable<Job>) edit.range(Job.QUEUE, "", "")::iterator) {
       if (edit.get(Lease.TYPE, job.id()).isEmpty()
           && (job.worker().isEmpty() || !isRegistered(edit, job.worker().get()))) {
         return Optional.of(job);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LeaseTest {
   private static final Duration SOON = Duration.ofSeconds(30);
-  private static final Job JOB = new Job("job-1", "make", Optional.empty(), 0);
+  private static final Job JOB = new Job("job-1", "make", 0, Optional.empty(), Optional.empty());
 
   @AutoClose
   private final TestRegistrar registry = TestRegistrar.of(Job.TYPE, Lease.TYPE, JobEvent.TYPE);
@@ -100,7 +100,8 @@ class LeaseTest {
         try (Watch watch = client.follow(second)) {
           assertThat(client.applied.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
         }
-        assertThat(client.jobs).containsOnly(Map.entry(JOB.id(), JOB.givenTo("ann")));
+        assertThat(client.jobs).containsOnlyKeys(JOB.id());
+        assertThat(client.jobs.get(JOB.id()).worker()).contains("ann");
       }
     }
   }

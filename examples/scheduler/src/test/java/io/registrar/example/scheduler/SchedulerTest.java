@@ -58,27 +58,33 @@ class SchedulerTest {
   @Test
   void jobsAreAssignedInOrderToOneWorkerEach() throws Exception {
     applied(scheduler.register("w2", INFO));
-    Job first = applied(scheduler.submit("make"));
-    Job second = applied(scheduler.submit("make test"));
-    assertThat(applied(scheduler.next("w1"))).contains(first.givenTo("w1"));
-    assertThat(applied(scheduler.next("w2"))).contains(second.givenTo("w2"));
-    assertThat(unchanged(scheduler.next("w1"))).isEmpty();
-    applied(scheduler.done(first.id(), "w1", "ok"));
-    assertThat(scheduler.jobs()).containsExactly(second.givenTo("w2"));
+    Job first = applied(scheduler.submit("make", 0));
+    Job second = applied(scheduler.submit("make test", 0));
+    assertThat(applied(scheduler.perform(new StartJob("w1"))))
+        .map(SchedulerTest::assignment)
+        .contains(first.id() + " w1");
+    assertThat(applied(scheduler.perform(new StartJob("w2"))))
+        .map(SchedulerTest::assignment)
+        .contains(second.id() + " w2");
+    assertThat(unchanged(scheduler.perform(new StartJob("w1")))).isEmpty();
+    applied(scheduler.perform(new FinishJob(first.id(), "w1", "ok")));
+    assertThat(scheduler.jobs())
+        .map(SchedulerTest::assignment)
+        .containsExactly(second.id() + " w2");
   }
 
   @Test
   void jobsAndTheirNumbersOutliveAFailover() throws Exception {
-    applied(scheduler.submit("make"));
-    Job done = applied(scheduler.submit("make test"));
-    applied(scheduler.next("w1"));
-    applied(scheduler.next("w1"));
-    applied(scheduler.done(done.id(), "w1", "failed"));
+    applied(scheduler.submit("make", 0));
+    Job done = applied(scheduler.submit("make test", 0));
+    applied(scheduler.perform(new StartJob("w1")));
+    applied(scheduler.perform(new StartJob("w1")));
+    applied(scheduler.perform(new FinishJob(done.id(), "w1", "failed")));
     List<Job> before = scheduler.jobs();
     stop();
     recover(FailoverOptions.DEFAULT);
     assertThat(scheduler.jobs()).isEqualTo(before).hasSize(1);
-    assertThat(applied(scheduler.submit("make install")).id()).isEqualTo("job-000000000003");
+    assertThat(applied(scheduler.submit("make install", 0)).id()).isEqualTo("job-000000000003");
     assertThat(registrar.registry().all(AuditEntry.TYPE))
         .anySatisfy(
             entry -> {
@@ -89,43 +95,49 @@ class SchedulerTest {
 
   @Test
   void aJobWhoseWorkerDoesNotComeBackGoesToAnother() throws Exception {
-    Job job = applied(scheduler.submit("make"));
-    applied(scheduler.next("w1"));
+    Job job = applied(scheduler.submit("make", 0));
+    applied(scheduler.perform(new StartJob("w1")));
     stop();
     recover(SOON);
     applied(scheduler.register("w2", INFO));
     assertThat(givenUp.await(10, TimeUnit.SECONDS)).isTrue();
-    assertThat(applied(scheduler.next("w2"))).contains(job.givenTo("w1").givenTo("w2"));
+    assertThat(applied(scheduler.perform(new StartJob("w2"))))
+        .map(SchedulerTest::assignment)
+        .contains(job.id() + " w2");
     applied(scheduler.register("w1", INFO));
-    assertThat(refused(scheduler.done(job.id(), "w1", "ok"))).isEqualTo(Refusal.Cause.CONFLICT);
-    applied(scheduler.done(job.id(), "w2", "ok"));
-    assertThat(refused(scheduler.done(job.id(), "w2", "ok"))).isEqualTo(Refusal.Cause.CONFLICT);
+    assertThat(refused(scheduler.perform(new FinishJob(job.id(), "w1", "ok"))))
+        .isEqualTo(Refusal.Cause.CONFLICT);
+    applied(scheduler.perform(new FinishJob(job.id(), "w2", "ok")));
+    assertThat(refused(scheduler.perform(new FinishJob(job.id(), "w2", "ok"))))
+        .isEqualTo(Refusal.Cause.CONFLICT);
   }
 
   @Test
   void aWorkerThatComesBackInTimeKeepsItsJob() throws Exception {
     applied(scheduler.register("lost", INFO));
-    Job job = applied(scheduler.submit("make"));
-    applied(scheduler.next("w1"));
+    Job job = applied(scheduler.submit("make", 0));
+    applied(scheduler.perform(new StartJob("w1")));
     stop();
     recover(SOON);
     unchanged(scheduler.register("w1", INFO));
     assertThat(givenUp.await(10, TimeUnit.SECONDS)).isTrue();
-    assertThat(unchanged(scheduler.next("w1"))).isEmpty();
-    assertThat(scheduler.jobs()).containsExactly(job.givenTo("w1"));
+    assertThat(unchanged(scheduler.perform(new StartJob("w1")))).isEmpty();
+    assertThat(scheduler.jobs()).map(SchedulerTest::assignment).containsExactly(job.id() + " w1");
   }
 
   @Test
   void strangersAndTextThatCannotBeStoredAreRefused() throws Exception {
-    assertThat(refused(scheduler.next("stranger"))).isEqualTo(Refusal.Cause.UNKNOWN);
-    assertThat(refused(scheduler.submit("a\0b"))).isEqualTo(Refusal.Cause.INVALID);
+    assertThat(refused(scheduler.perform(new StartJob("stranger"))))
+        .isEqualTo(Refusal.Cause.UNKNOWN);
+    assertThat(refused(scheduler.submit("a\0b", 0))).isEqualTo(Refusal.Cause.INVALID);
   }
 
   @Test
   void theConsoleAnswersInWords() throws Exception {
     Console console = new Console(scheduler);
     assertThat(console.answer("submit make all"))
-        .endsWith("Job[id=job-000000000001, command=make all, worker=Optional.empty, attempts=0]");
+        .endsWith(
+            "Job[id=job-000000000001, command=make all, priority=0, worker=Optional.empty, due=Optional.empty]");
     assertThat(console.answer("next w1")).startsWith("version ").contains("worker=Optional[w1]");
     assertThat(console.answer("next w9")).isEqualTo("refused: no worker 'w9' is registered");
     assertThat(console.answer("jobs")).contains("make all");
@@ -135,7 +147,7 @@ class SchedulerTest {
     assertThat(console.answer("renew-all a 1 b x")).isEqualTo("refused: 'x' is not a token");
     assertThat(console.answer("renew-all a 1 b")).startsWith("worker NAME | ");
     console.answer("submit make");
-    Lease lease = scheduler.lease("ann").get().result().orElseThrow();
+    Lease lease = scheduler.perform(new LeaseJob("ann")).get().result().orElseThrow();
     assertThat(console.answer("renew-all gone 1 " + lease.job() + " " + lease.token()))
         .contains("[Lease[job=" + lease.job());
   }
@@ -149,6 +161,18 @@ class SchedulerTest {
       }
     }
     assertThat(lines).isBetween(100L, 550L);
+  }
+
+  @Test
+  void anUrgentJobGoesFirst() throws Exception {
+    Console console = new Console(scheduler);
+    console.answer("submit make all");
+    console.answer("urgent make fix");
+    assertThat(console.answer("next w1")).contains("command=make fix, priority=1");
+  }
+
+  private static String assignment(Job job) {
+    return job.id() + " " + job.worker().orElseThrow();
   }
 
   private void recover(FailoverOptions options) throws Exception {
