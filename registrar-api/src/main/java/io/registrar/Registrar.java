@@ -2,8 +2,6 @@ package io.registrar;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.registrar.internal.leading.LeadingRegistrar;
-import io.registrar.internal.recovery.KnownRecords;
-import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
@@ -60,14 +58,7 @@ public interface Registrar extends AutoCloseable {
    *     says what to do
    */
   static Registrar recover(Storage storage, RegistrarOptions options) throws RecoveryException {
-    try {
-      LeadingRegistrar registrar =
-          LeadingRegistrar.takeOver(storage, options.setup(), KnownRecords.NONE);
-      registrar.handedOut();
-      return registrar;
-    } catch (UnfitRegistryException e) {
-      throw e.forEmbedder();
-    }
+    return LeadingRegistrar.recover(storage, options, options.newestLevel());
   }
 
   /**

@@ -1,11 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.header.AcceptedLosses;
-import io.registrar.internal.header.FencedHead;
-import io.registrar.internal.header.RegistryHeader;
-import io.registrar.internal.header.StoredRegistry;
-import io.registrar.spi.Floor;
-import io.registrar.spi.HeadLookup;
+import io.registrar.internal.header.LossAcceptance;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -56,16 +51,7 @@ public record RegistryLoss(String registry, long epoch, long version) {
    * @throws IncompatibleException if the storage holds no active registry
    */
   public boolean acceptIn(Storage storage, Duration timeout) throws StorageException {
-    if (isAcceptedIn(storage, timeout)) {
-      return false;
-    }
-    RegistryHeader found = RegistryHeader.of(StoredRegistry.head(storage, timeout).header());
-    // Raising the version of another registry would hide a rollback of that one.
-    Floor floor = found.registry().equals(registry) ? AcceptedLosses.beyond(this) : Floor.NONE;
-    try (FencedHead fenced = FencedHead.acquire(storage, "accepting a loss", floor, timeout)) {
-      fenced.replace(requireActive(fenced.header()).accepting(this, fenced.head().version()));
-      return true;
-    }
+    return new LossAcceptance(this, storage, timeout).commit();
   }
 
   /**
@@ -74,18 +60,7 @@ public record RegistryLoss(String registry, long epoch, long version) {
    * @throws IncompatibleException if the storage holds no active registry
    */
   public boolean isAcceptedIn(Storage storage, Duration timeout) throws StorageException {
-    HeadLookup.Head head = StoredRegistry.head(storage, timeout);
-    return requireActive(RegistryHeader.of(head.header()))
-        .hasAccepted(this, head.epoch(), head.version());
-  }
-
-  private static RegistryHeader requireActive(RegistryHeader header) throws IncompatibleException {
-    header.requireKnownLevel();
-    if (header.state() != RegistryState.ACTIVE) {
-      throw new IncompatibleException(
-          header.inactivity() + ": accept the loss in the storage that the masters are to lead");
-    }
-    return header;
+    return new LossAcceptance(this, storage, timeout).isCommitted();
   }
 
   /** The name that {@code registrar accept-loss} takes: {@code REGISTRY:EPOCH:VERSION}. */

@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.Formats;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public record UpgradeStatus(
 
   /** The newest level that this program knows, whether it leads or not. */
   public static int newestLevel() {
-    return RegistryHeader.NEWEST_LEVEL;
+    return Formats.NEWEST_LEVEL;
   }
 
   /** Whether everything is stored in the newest formats that this program supports. */

@@ -1,9 +1,7 @@
 package io.registrar;
 
-import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.witness.WitnessFile;
 import io.registrar.spi.RegistryName;
-import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.io.IOException;
@@ -65,13 +63,6 @@ public final class Witness {
    * @throws StorageException if the storage cannot be read
    */
   public void begin(Storage storage, Duration timeout) throws IOException, StorageException {
-    WitnessFile stored = new WitnessFile(this);
-    if (stored.last().isEmpty()) {
-      try (Snapshot filled = storage.read(timeout)) {
-        stored.write(
-            stored.lastSeen(
-                RegistryHeader.of(filled.header()), filled.epoch(), filled.version(), storage));
-      }
-    }
+    new WitnessFile(this).begin(storage, timeout);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.RegistryMove.Place;
+import io.registrar.internal.Formats;
 import io.registrar.internal.header.FencedHead;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
@@ -152,7 +153,7 @@ class FaultyCopyTest {
   @Test
   void aSourceOfANewerLevelIsNotImported() throws Exception {
     try (FencedHead fenced = FencedHead.acquire(old, "a newer release", Floor.NONE, TIMEOUT)) {
-      fenced.replace(fenced.header().raisedTo(RegistryHeader.NEWEST_LEVEL + 1));
+      fenced.replace(fenced.header().raisedTo(Formats.NEWEST_LEVEL + 1));
     }
 
     assertThatThrownBy(() -> copy(Copy.IMPORT)).hasMessageContaining("use a newer program");

@@ -36,7 +36,8 @@ class FeedFollowerTest {
 
   private final FollowedStorage storage = new FollowedStorage();
   private final StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
-  private final RegistrarSetup setup = options("m2").setup();
+  private final RegistrarSetup setup =
+      RegistrarSetup.withoutElector(options("m2"), UpgradeStatus.newestLevel());
   private FeedFollower warm;
 
   @AfterEach

@@ -100,7 +100,7 @@ class GeneratedMigrationsTest {
 
     int known = 1 + random.nextInt(3);
     // Unlike a fresh reader, a standby updates its view from one state to the next.
-    RegistrarSetup standby = options(3).setup();
+    RegistrarSetup standby = RegistrarSetup.withoutElector(options(3), UpgradeStatus.newestLevel());
     assertShows(shownBy(standby, storage), 3);
     int cuts = 0;
     for (; header(storage).migrated().done() < 3; cuts++) {

@@ -3,7 +3,7 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.Formats;
 import io.registrar.operation.RemoveFramework;
 import io.registrar.operation.UpdateWeights;
 import io.registrar.record.AuditEntry;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** A registry of this release, and the next one, which knows one more feature level. */
 class UpgradeTest {
-  private static final int NOW = RegistryHeader.NEWEST_LEVEL;
+  private static final int NOW = Formats.NEWEST_LEVEL;
   private static final int NEXT = NOW + 1;
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

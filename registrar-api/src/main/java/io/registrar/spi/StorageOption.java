@@ -129,15 +129,23 @@ public final class StorageOption<T> {
     try {
       return Objects.requireNonNull(reader.apply(text));
     } catch (NumberFormatException e) { // Java's message does not say what was expected
-      throw ShownText.refusal(
-          spelling.of(name), text, "a whole number is needed; got '" + text + "'", e);
+      throw refusal(spelling.of(name), text, "a whole number is needed; got '" + text + "'", e);
     } catch (IllegalArgumentException e) {
       String why =
           e instanceof UseOtherOptionException other
               ? other.message(spelling)
               : Objects.toString(e.getMessage(), e.toString());
-      throw ShownText.refusal(spelling.of(name), text, why, e);
+      throw refusal(spelling.of(name), text, why, e);
     }
+  }
+
+  /** Stack traces show the cause too, so one that says too much is replaced. */
+  private static IllegalArgumentException refusal(
+      String setting, String value, String why, IllegalArgumentException cause) {
+    String safe = ShownText.in(why, value);
+    boolean mayStay = cause instanceof UseOtherOptionException || !ShownText.hasSecret(value);
+    return new IllegalArgumentException(
+        setting + ": " + safe, mayStay ? cause : new IllegalArgumentException(safe));
   }
 
   @Override

@@ -6,7 +6,6 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.registrar.disk.DurableNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -189,10 +188,10 @@ public final class DirectoryHandle {
     }
   }
 
-  /** As {@link DurableNames#sync}. */
+  /** As {@link DirectorySync#sync}. */
   public void sync() throws IOException {
     if (descriptor == null) {
-      DurableNames.sync(path);
+      DirectorySync.sync(path);
       return;
     }
     try (FileChannel channel = open(".", READ)) {

@@ -3,7 +3,6 @@ package io.registrar.disk.internal;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
-import io.registrar.disk.DurableNames;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -70,7 +69,7 @@ public final class NamedFiles {
 
   /** Renames a file over its sibling; durably, unless the directory cannot be synced at all. */
   public static void replace(Path written, Path name) throws IOException {
-    replace(written, name, DurableNames::sync);
+    replace(written, name, DirectorySync::sync);
   }
 
   static void replace(Path written, Path name, Sync sync) throws IOException {

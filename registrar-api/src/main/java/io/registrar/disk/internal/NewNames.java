@@ -1,6 +1,5 @@
 package io.registrar.disk.internal;
 
-import io.registrar.disk.DurableNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -17,7 +16,7 @@ public final class NewNames {
    */
   public static void syncOrWarn(Path made, Logger log) {
     try {
-      DurableNames.sync(NamedFiles.followed(made).resolveSibling("."));
+      DirectorySync.sync(NamedFiles.followed(made).resolveSibling("."));
     } catch (IOException e) {
       warn(made, e, log);
     }

@@ -3,7 +3,6 @@ package io.registrar.disk.internal;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.registrar.disk.DurableNames;
 import io.registrar.disk.internal.OwnerAcl.Creation;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -45,16 +44,16 @@ public final class OwnerOnly {
     return FileChannel.open(file, WRITE, how);
   }
 
-  /** As {@link DurableNames#make}; missing parents get the default mode. */
+  /** As {@link DirectorySync#make}; missing parents get the default mode. */
   public static void makeDirectory(Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     if (parent == null || Presence.exists(directory)) {
-      DurableNames.make(directory);
+      DirectorySync.make(directory);
       return;
     }
-    DurableNames.make(parent);
+    DirectorySync.make(parent);
     createDirectory(directory);
-    DurableNames.sync(parent);
+    DirectorySync.sync(parent);
   }
 
   /** Creates an empty file, which must not exist. */

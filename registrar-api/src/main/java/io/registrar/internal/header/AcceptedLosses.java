@@ -1,7 +1,7 @@
 package io.registrar.internal.header;
 
-import io.registrar.RegistryImport;
 import io.registrar.RegistryLoss;
+import io.registrar.internal.Formats;
 import io.registrar.spi.Floor;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ public record AcceptedLosses(String by, List<RegistryLoss> losses) {
    * continues from there, so every witness is satisfied and no version is used twice.
    */
   public static Floor beyond(RegistryLoss loss) {
-    return new Floor(loss.epoch() + RegistryImport.AHEAD, loss.version() + RegistryImport.AHEAD);
+    return new Floor(loss.epoch() + Formats.AHEAD, loss.version() + Formats.AHEAD);
   }
 
   /** Whether what was seen is of that registry, and no further than that position. */

@@ -4,6 +4,7 @@ import io.registrar.Ages;
 import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
+import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
@@ -56,6 +57,19 @@ public final class LeadingRegistrar implements Registrar {
     expiry = new TermExpiry(recovered, storage, setup, clockTrusted);
     commits = expiry.commits;
     waiting = commits.status.waiting;
+  }
+
+  /** The work of {@link Registrar#recover}. */
+  public static Registrar recover(Storage storage, RegistrarOptions options, int newestLevel)
+      throws RecoveryException {
+    try {
+      LeadingRegistrar registrar =
+          takeOver(storage, RegistrarSetup.withoutElector(options, newestLevel), KnownRecords.NONE);
+      registrar.handedOut();
+      return registrar;
+    } catch (UnfitRegistryException e) {
+      throw e.forEmbedder();
+    }
   }
 
   /** No lease expires in the result before {@link #handedOut}. */

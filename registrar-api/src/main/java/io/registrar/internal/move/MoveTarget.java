@@ -1,10 +1,9 @@
 package io.registrar.internal.move;
 
 import io.registrar.Progress;
-import io.registrar.RegistryHead;
-import io.registrar.RegistryImport;
 import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
+import io.registrar.internal.Formats;
 import io.registrar.internal.Sharing;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallVerdict;
@@ -77,12 +76,12 @@ public final class MoveTarget implements AutoCloseable {
    */
   public static MoveTarget take(Storage storage, Snapshot source, Duration timeout)
       throws StorageException {
-    RegistryHead moving = RegistryHead.of(source);
+    RegistryHeader moving = RegistryHeader.of(source.header());
     try (Snapshot before = storage.read(timeout)) {
       earlierAttemptId(before, moving);
     }
     long position = source.version() + RegistryHeader.read(source.header()).tokenOffset();
-    Floor floor = new Floor(source.epoch() + RegistryImport.AHEAD, position + RegistryImport.AHEAD);
+    Floor floor = new Floor(source.epoch() + Formats.AHEAD, position + Formats.AHEAD);
     StorageSession session = storage.acquire(OWNER, floor, timeout);
     try (Snapshot atFence = session.snapshot()) {
       String id = earlierAttemptId(atFence, moving).orElseGet(() -> UUID.randomUUID().toString());
@@ -95,14 +94,14 @@ public final class MoveTarget implements AutoCloseable {
   }
 
   /** The registry id that an earlier attempt assigned; empty if the storage is empty. */
-  private static Optional<String> earlierAttemptId(Snapshot found, RegistryHead moving)
+  private static Optional<String> earlierAttemptId(Snapshot found, RegistryHeader moving)
       throws IncompatibleException {
     if (found.version() == 0 && found.header().isEmpty()) {
       return Optional.empty();
     }
-    RegistryHead head = RegistryHead.of(found);
+    RegistryHeader head = RegistryHeader.of(found.header());
     boolean ours =
-        head.origin()
+        Optional.ofNullable(head.source())
             .filter(from -> from.role() == RegistryOrigin.Role.MOVED)
             .filter(from -> from.registry().equals(moving.registry()))
             .isPresent();

@@ -1,8 +1,8 @@
 package io.registrar.internal.move;
 
-import io.registrar.RegistryImport;
 import io.registrar.RegistryLoss;
 import io.registrar.RegistryState;
+import io.registrar.internal.Formats;
 import io.registrar.internal.edit.Tokens;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.spi.Batch;
@@ -36,7 +36,14 @@ public record Overwrite(Storage target, String registry, Duration timeout) {
   private static final long LAST_VERSION = 999_999_999_999_999_999L;
 
   /** The gap that a restore skips, and as many commits after it. */
-  private static final long ROOM = 2 * RegistryImport.AHEAD;
+  private static final long ROOM = 2 * Formats.AHEAD;
+
+  /** Keeps the former registry. */
+  @FunctionalInterface
+  public interface Saver {
+    /** Returns only once the records are safe on a disk. */
+    void save(Snapshot former) throws StorageException, IOException;
+  }
 
   /**
    * Refuses a restore that would use up the fencing tokens. A registry that has none left may have
@@ -125,7 +132,7 @@ public record Overwrite(Storage target, String registry, Duration timeout) {
    * @param next the new registry's first header
    * @return the loss, which the import must accept
    */
-  public RegistryLoss empty(RegistryHeader next, Header unknownFields, RegistryImport.Keeper keeper)
+  public RegistryLoss empty(RegistryHeader next, Header unknownFields, Saver saver)
       throws StorageException, IOException {
     try (Snapshot found = target.read(timeout)) {
       if (isReplaced(found)) {
@@ -142,7 +149,7 @@ public record Overwrite(Storage target, String registry, Duration timeout) {
         }
         there = RegistryHeader.of(former.header());
         if (there.registry().equals(registry)) {
-          keeper.keep(former);
+          saver.save(former);
         }
       }
       deleteAll(session, next.withLossesOf(there).accepting(loss, 0).write(unknownFields));

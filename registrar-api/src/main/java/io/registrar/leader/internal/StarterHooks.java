@@ -1,8 +1,8 @@
 package io.registrar.leader.internal;
 
+import io.registrar.RegistrarOptions;
 import io.registrar.internal.recovery.SoleApplication;
 import io.registrar.internal.witness.OtherWitnesses;
-import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 
 /**
@@ -25,14 +25,12 @@ public interface StarterHooks {
    * Has the elector create no registry beside another one's witness, unless later code gives the
    * builder another name or witness.
    */
-  static void namedBySetting(ElectorBuilder builder, String name) {
-    builder.options(
-        options ->
-            options
-                .build()
-                .witness()
-                .filter(witness -> witness.file().endsWith(name + ".witness"))
-                .ifPresent(OtherWitnesses::noteNamedBySetting));
+  static void namedBySetting(RegistrarOptions.Builder options, String name) {
+    options
+        .build()
+        .witness()
+        .filter(witness -> witness.file().endsWith(name + ".witness"))
+        .ifPresent(OtherWitnesses::noteNamedBySetting);
   }
 
   /** What to do for an application whose registry this other one leads. */

@@ -43,18 +43,6 @@ public final class ShownText {
         .replaceAll(it -> Matcher.quoteReplacement("'" + part(it.group(1), value) + "'"));
   }
 
-  /**
-   * The refusal of a setting's value. Stack traces show the cause too, so one that says too much is
-   * replaced.
-   */
-  public static IllegalArgumentException refusal(
-      String setting, String value, String why, IllegalArgumentException cause) {
-    String safe = in(why, value);
-    boolean mayStay = cause instanceof UseOtherOptionException || !hasSecret(value);
-    return new IllegalArgumentException(
-        setting + ": " + safe, mayStay ? cause : new IllegalArgumentException(safe));
-  }
-
   private static String part(String quoted, String value) {
     if (!has(value, quoted)) {
       return quoted;

@@ -1,12 +1,15 @@
 package io.registrar.leader.internal.call;
 
 import io.registrar.Operation;
-import io.registrar.leader.NamedOperation;
 import java.util.function.Function;
 
-/** The parts of a {@link NamedOperation}, which does not show them to embedders. */
+/**
+ * The parts of a {@code NamedOperation}, which does not show them to embedders.
+ *
+ * @param named that object, whose identity tells it from another of the same name
+ */
 public record Definition<I, R>(
-    NamedOperation<I, R> named,
+    Object named,
     String name,
     Values<I> inputs,
     Values<R> results,

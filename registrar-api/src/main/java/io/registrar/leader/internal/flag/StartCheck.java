@@ -2,7 +2,6 @@ package io.registrar.leader.internal.flag;
 
 import io.registrar.spi.RegistryName;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -10,14 +9,6 @@ import java.util.Map;
  * because until then the program may name the registry.
  */
 public final class StartCheck {
-  /**
-   * What the builder has settled on.
-   *
-   * @param witness the registry's witness, whether or not it exists
-   * @param isNamed whether a flag or the program has named the registry
-   */
-  public record Start(String storage, Path witness, boolean isNamed) {}
-
   private final boolean hasStrayName;
   private final boolean hasWorkDirectory;
 
@@ -37,7 +28,7 @@ public final class StartCheck {
    * @return the same start
    * @throws IllegalArgumentException with one line about the slip
    */
-  public Start passed(Start start) {
+  public SettledStart passed(SettledStart start) {
     if (hasStrayName && !start.isNamed()) {
       throw new IllegalArgumentException(
           "this program does not read the environment's REGISTRAR_NAME; name the registry with"

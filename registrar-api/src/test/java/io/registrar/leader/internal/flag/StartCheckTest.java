@@ -3,7 +3,6 @@ package io.registrar.leader.internal.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.registrar.leader.internal.flag.StartCheck.Start;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
 import java.nio.file.Files;
@@ -16,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StartCheckTest {
-  private static final Start UNNAMED = new Start("leveldb", Path.of("registry.witness"), false);
+  private static final SettledStart UNNAMED =
+      new SettledStart("leveldb", Path.of("registry.witness"), false);
 
   private static StartCheck check(String ownFlag, String variable, String... arguments) {
     List<StorageOption<?>> flags =
@@ -33,7 +33,7 @@ class StartCheckTest {
         .isThrownBy(() -> check("port", name).passed(UNNAMED))
         .withMessageContainingAll("REGISTRAR_NAME", "REGISTRAR_REGISTRY_NAME");
 
-    Start named = new Start("leveldb", Path.of("shop.witness"), true);
+    SettledStart named = new SettledStart("leveldb", Path.of("shop.witness"), true);
     assertThat(check("port", name).passed(named)).isEqualTo(named);
   }
 
@@ -51,7 +51,7 @@ class StartCheckTest {
   @Test
   void memoryIsRefusedOnlyInAGivenDirectoryWithTheRegistrysWitness(@TempDir Path work)
       throws Exception {
-    Start memory = new Start("in_memory", work.resolve("orders.witness"), true);
+    SettledStart memory = new SettledStart("in_memory", work.resolve("orders.witness"), true);
     StartCheck inWork = check("port", "", "--work_dir=" + work);
     Files.createFile(work.resolve("archive.witness"));
     assertThat(inWork.passed(memory)).isEqualTo(memory);

@@ -1,4 +1,4 @@
-package io.registrar.disk;
+package io.registrar.disk.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -11,28 +11,28 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DurableNamesTest {
+class DirectorySyncTest {
   @TempDir private Path directory;
 
   @Test
   void onWindowsNoDirectoryIsOpened() {
     Path missing = directory.resolve("missing");
-    assertThatThrownBy(() -> DurableNames.sync(missing, "Linux")).isInstanceOf(IOException.class);
-    assertThatCode(() -> DurableNames.sync(missing, "Windows 11")).doesNotThrowAnyException();
+    assertThatThrownBy(() -> DirectorySync.sync(missing, "Linux")).isInstanceOf(IOException.class);
+    assertThatCode(() -> DirectorySync.sync(missing, "Windows 11")).doesNotThrowAnyException();
   }
 
   @Test
   void missingParentsAreCreated() throws IOException {
     Path deep = directory.resolve("a/b/c");
-    DurableNames.make(deep);
-    DurableNames.make(deep);
+    DirectorySync.make(deep);
+    DirectorySync.make(deep);
     assertThat(deep).isDirectory();
   }
 
   @Test
   void aFileIsNoDirectory() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "x");
-    assertThatThrownBy(() -> DurableNames.make(file))
+    assertThatThrownBy(() -> DirectorySync.make(file))
         .isInstanceOf(FileAlreadyExistsException.class);
   }
 }
