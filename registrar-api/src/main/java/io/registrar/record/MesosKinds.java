@@ -1,15 +1,21 @@
 package io.registrar.record;
 
 import io.registrar.internal.DecodingFailure;
+import io.registrar.spi.Limits;
+import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * [Internal] The built-in kinds that a program may give a type of its own. Nothing stored says who
- * has done so: a built-in record is known by its form.
+ * has done so: a built-in record is known by its form. The core knows the records of a Mesos master
+ * through this class alone.
  *
  * @hidden
  */
@@ -18,6 +24,18 @@ public final class MesosKinds {
   private static final Set<String> KINDS =
       Set.of(
           "agent", "framework", "machine", "quota", "reservation", "resource-provider", "weight");
+
+  // What a decision adds to an agent's record, and to its commit: audit entries and removals.
+  private static final int ROOM_IN_VALUE = 256;
+  private static final int ROOM_IN_BATCH = 64 * 1024;
+
+  /** Keeps some records smaller than the storage allows. */
+  public interface SizeRule {
+    /**
+     * If a record of this size is too large, the end of the refusal that names the storage's limit.
+     */
+    Optional<String> objection(RecordKey key, int size, Records before, Records after);
+  }
 
   private MesosKinds() {}
 
@@ -46,6 +64,30 @@ public final class MesosKinds {
 
   private static boolean replaces(RecordType<?> own, RecordType<?> builtIn) {
     return own.kind().equals(builtIn.kind()) && !own.codec().equals(builtIn.codec());
+  }
+
+  /** A new description of an agent leaves room for what later decisions add. */
+  public static SizeRule sizeRule(Limits limits, Collection<? extends RecordType<?>> registered) {
+    boolean agentsAreBuiltIn = !replacedBy(registered).contains(Agent.TYPE);
+    long most =
+        Math.min(limits.maxValueBytes() - ROOM_IN_VALUE, limits.maxBatchBytes() - ROOM_IN_BATCH);
+    return (key, size, before, after) -> {
+      if (size <= most || !agentsAreBuiltIn || !key.kind().equals(Agent.TYPE.kind())) {
+        return Optional.empty();
+      }
+      Function<Records, ?> info = in -> in.get(Agent.TYPE, key.id()).map(Agent::info);
+      return info.apply(after).equals(info.apply(before))
+          ? Optional.empty()
+          : Optional.of(", of which an agent may fill " + most);
+    };
+  }
+
+  /** Whether the entry is about a machine with this host name or address. */
+  public static boolean isOfMachine(AuditEntry entry, String name) {
+    return Machine.TYPE.kind().equals(entry.subjectKind())
+        && entry.subjects().stream()
+            .flatMap(id -> Stream.of(id.split("@", -1)))
+            .anyMatch(name::equalsIgnoreCase);
   }
 
   /** Whether a built-in type reads all of this record. */

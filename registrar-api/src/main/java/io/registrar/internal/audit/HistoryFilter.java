@@ -1,13 +1,12 @@
 package io.registrar.internal.audit;
 
 import io.registrar.record.AuditEntry;
-import io.registrar.record.Machine;
+import io.registrar.record.MesosKinds;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Selects the entries of the history that meet all given conditions.
@@ -42,16 +41,10 @@ public record HistoryFilter(
   @Override
   public boolean test(AuditEntry entry) {
     return kind.map(it -> it.equals(entry.subjectKind())).orElse(true)
-        && id.map(it -> entry.subjects().contains(it) || isOfMachine(entry, it)).orElse(true)
+        && id.map(it -> entry.subjects().contains(it) || MesosKinds.isOfMachine(entry, it))
+            .orElse(true)
         && caller.map(it -> it.equals(entry.principal())).orElse(true)
         && since.map(it -> !entry.at().isBefore(it)).orElse(true)
         && until.map(it -> entry.at().isBefore(it)).orElse(true);
-  }
-
-  private static boolean isOfMachine(AuditEntry entry, String name) {
-    return Machine.TYPE.kind().equals(entry.subjectKind())
-        && entry.subjects().stream()
-            .flatMap(id -> Stream.of(id.split("@", -1)))
-            .anyMatch(name::equalsIgnoreCase);
   }
 }

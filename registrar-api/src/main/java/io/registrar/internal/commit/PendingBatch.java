@@ -9,6 +9,7 @@ import io.registrar.internal.edit.MoveCommit;
 import io.registrar.internal.edit.RegisteredTypes;
 import io.registrar.internal.edit.SoleOperation;
 import io.registrar.internal.edit.Tokens;
+import io.registrar.record.MesosKinds.SizeRule;
 import io.registrar.record.Records;
 import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;

@@ -17,7 +17,6 @@ import io.registrar.internal.time.StampLags;
 import io.registrar.internal.time.TermClock;
 import io.registrar.internal.time.TimeLedger;
 import io.registrar.internal.time.TwoClocks;
-import io.registrar.record.Agent;
 import io.registrar.record.MesosKinds;
 import io.registrar.record.Records;
 import io.registrar.spi.Storage;
@@ -51,9 +50,7 @@ final class TermExpiry implements Expirer.Writer {
                 TimeLedger.termOf(recovered.header().history().newest(), records),
                 ExpiryRules.kindsOf(rules));
     stalls = new Stalls(setup.types(), clock, System::nanoTime, this::heldUpMillis);
-    var sizes =
-        new AgentSizeRule(
-            storage.limits(), !MesosKinds.replacedBy(setup.types()).contains(Agent.TYPE));
+    var sizes = MesosKinds.sizeRule(storage.limits(), setup.types());
     commits = new CommitPath(recovered, storage, setup, clock.ages(), sizes, stalls);
     CompletableFuture<?> endDelivered = commits.status.endDelivered;
     endDelivered.thenRun(calls().watcher.every(CallWatcher.PERIOD, this::onTimer));
