@@ -13,12 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The session of one epoch. Serializes its calls and releases its resources. */
-final class JdbcSession implements StorageSession, JdbcStorage.Resource {
+final class JdbcSession implements StorageSession, OpenRegistry.Resource {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSession.class);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-  private final JdbcStorage storage;
+  private final OpenRegistry storage;
   private final Database database;
   private final SessionSnapshot snapshot;
   private final long epoch;
@@ -32,7 +32,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
    * @param taken the fence, and the connection to write on
    * @param floor the version that the first commit must exceed
    */
-  JdbcSession(JdbcStorage storage, JdbcFencing.Taken taken, SessionSnapshot snapshot, long floor) {
+  JdbcSession(OpenRegistry storage, JdbcFencing.Taken taken, SessionSnapshot snapshot, long floor) {
     this.storage = storage;
     this.database = storage.database();
     this.writer = new ReconnectingWriter(database, taken.writer());

@@ -40,21 +40,21 @@ record JdbcSettings(
       StorageSettings settings,
       UnaryOperator<DatabaseAddress> detour,
       Optional<LoginSupply> supply) {
-    if (supply.isPresent() && settings.find(JdbcStorageProvider.PASSWORD_FILE).isPresent()) {
+    if (supply.isPresent() && settings.find(JdbcOptions.PASSWORD_FILE).isPresent()) {
       throw new IllegalArgumentException(
           "the password comes from a supplier: leave out jdbc_password_file");
     }
     return new JdbcSettings(
-        detour.apply(settings.get(JdbcStorageProvider.URL)),
-        settings.find(JdbcStorageProvider.USER),
-        settings.find(JdbcStorageProvider.PASSWORD_FILE),
+        detour.apply(settings.get(JdbcOptions.URL)),
+        settings.find(JdbcOptions.USER),
+        settings.find(JdbcOptions.PASSWORD_FILE),
         supply,
-        settings.get(JdbcStorageProvider.POOL_SIZE),
-        settings.get(JdbcStorageProvider.FETCH_SIZE),
-        settings.get(JdbcStorageProvider.CONNECT_TIMEOUT),
-        settings.get(JdbcStorageProvider.LEASE),
+        settings.get(JdbcOptions.POOL_SIZE),
+        settings.get(JdbcOptions.FETCH_SIZE),
+        settings.get(JdbcOptions.CONNECT_TIMEOUT),
+        settings.get(JdbcOptions.LEASE),
         PollIntervals.of(settings),
-        settings.find(JdbcStorageProvider.ACCEPT_SYSTEM),
+        settings.find(JdbcOptions.ACCEPT_SYSTEM),
         settings.spelling());
   }
 }

@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * A read-only, repeatable-read transaction. It ends, and its connection goes back to the pool, with
  * the last record or with {@link #close}.
  */
-final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, JdbcStorage.Resource {
+final class JdbcSnapshot extends AbstractSnapshot
+    implements SessionSnapshot, OpenRegistry.Resource {
   private static final String END = "commit";
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSnapshot.class);
 

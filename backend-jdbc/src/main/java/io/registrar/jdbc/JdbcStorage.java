@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One registry in an SQL database. */
-final class JdbcStorage implements Storage, MergedChanges, HeadLookup, ReplaceableServer {
+final class JdbcStorage
+    implements Storage, MergedChanges, HeadLookup, ReplaceableServer, OpenRegistry {
   private static final Set<Capability> CAPABILITIES =
       Set.of(Capability.DURABLE, Capability.SHARED, Capability.ELECTION);
 
@@ -86,11 +87,13 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
     return new JdbcOpener(registry, settings, Deadline.after(timeout)).open();
   }
 
-  Database database() {
+  @Override
+  public Database database() {
     return database;
   }
 
-  HighWaterMark highWater() {
+  @Override
+  public HighWaterMark highWater() {
     return highWater;
   }
 
@@ -278,20 +281,20 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
     database.system().recall(remembered);
   }
 
-  /** Remembers a failure after which nothing of this storage may be trusted. */
-  void recordFailure(StorageException e) {
+  @Override
+  public void recordFailure(StorageException e) {
     if (e instanceof DamagedException || e instanceof IncompatibleException) {
       refusal = e;
     }
   }
 
-  /** Stops tracking a resource that has been closed. */
-  void untrack(Resource resource) {
+  @Override
+  public void untrack(Resource resource) {
     resources.remove(resource);
   }
 
-  /** Tracks a resource, so that it is closed with the storage. */
-  <R extends Resource> R track(R resource) throws ClosedException {
+  @Override
+  public <R extends Resource> R track(R resource) throws ClosedException {
     resources.add(resource);
     if (closed) {
       resource.close();
@@ -300,11 +303,13 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
     return resource;
   }
 
-  StorageException failed(String tried, Deadline within, SQLException e) {
+  @Override
+  public StorageException failed(String tried, Deadline within, SQLException e) {
     return closed ? closed() : SqlFailures.of(tried, database.address(), within, e);
   }
 
-  void requireOpen() throws StorageException {
+  @Override
+  public void requireOpen() throws StorageException {
     StorageException earlier = refusal;
     if (closed) {
       throw closed();
@@ -331,13 +336,5 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup, Replaceab
       List.copyOf(resources).forEach(Resource::close);
       database.close();
     }
-  }
-
-  /** A resource that is closed with its storage. */
-  interface Resource {
-    void close();
-
-    /** Is told the head that another call has read. Must not block. */
-    default void onHead(Head head) {}
   }
 }

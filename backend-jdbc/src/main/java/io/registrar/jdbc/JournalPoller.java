@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * makes each poll, so that a long step or a silent server does not keep {@link #next} beyond its
  * timeout; a later call takes the answer.
  */
-final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
+final class JournalPoller implements ChangeFeed, OpenRegistry.Resource {
 
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
@@ -52,7 +52,7 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
 
   private final Mutex lock = new Mutex();
   private final Condition unused = lock.newCondition();
-  private final JdbcStorage storage;
+  private final OpenRegistry storage;
   private final PollSchedule schedule;
 
   @GuardedBy("lock")
@@ -67,7 +67,7 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   private ChangeEvent last = new ChangeEvent.Quiet();
   private Deadline overdue = Deadline.after(Duration.ZERO);
 
-  JournalPoller(JdbcStorage storage, long afterVersion) {
+  JournalPoller(OpenRegistry storage, long afterVersion) {
     this.storage = storage;
     this.version = afterVersion;
     this.schedule = new PollSchedule(storage.database().settings().polls());

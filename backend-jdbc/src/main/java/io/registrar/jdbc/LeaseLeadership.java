@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * A held lease, renewed by a dedicated thread three times per lease period. The numbered rules are
  * those of {@link LeaseElection}.
  */
-final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
+final class LeaseLeadership implements Leadership, OpenRegistry.Resource {
   private static final Logger LOG = LoggerFactory.getLogger(LeaseLeadership.class);
   static final Duration RESIGN = Duration.ofSeconds(5);
 
@@ -67,7 +67,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     this.validUntil = validFrom(asked);
   }
 
-  void start(Consumer<JdbcStorage.Resource> onEnd) {
+  void start(Consumer<OpenRegistry.Resource> onEnd) {
     Runnable renewals = SurvivingTask.loop(this::renewUntilEnd);
     Daemons.start(
         "registrar-jdbc-lease-" + database.registry(),

@@ -7,6 +7,7 @@ import java.net.PasswordAuthentication;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -18,10 +19,10 @@ import org.slf4j.LoggerFactory;
 final class LoginSupply {
   private static final Logger LOG = LoggerFactory.getLogger(LoginSupply.class);
 
-  private final JdbcLogin supplier;
+  private final Callable<PasswordAuthentication> supplier;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
 
-  LoginSupply(JdbcLogin supplier) {
+  LoginSupply(Callable<PasswordAuthentication> supplier) {
     this.supplier = supplier;
   }
 
@@ -39,7 +40,7 @@ final class LoginSupply {
   /** A failure counts as an outage, since the service that issues tokens may come back. */
   private PasswordAuthentication get(Deadline deadline) throws SQLException {
     FutureTask<PasswordAuthentication> asked =
-        new FutureTask<>(() -> Objects.requireNonNull(supplier.current(), "it returned null"));
+        new FutureTask<>(() -> Objects.requireNonNull(supplier.call(), "it returned null"));
     Thread thread = Daemons.start("registrar-jdbc-password", asked);
     try {
       PasswordAuthentication login = asked.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);

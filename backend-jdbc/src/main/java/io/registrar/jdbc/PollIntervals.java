@@ -32,11 +32,11 @@ record PollIntervals(Duration lease, Duration idle, Duration busy, Duration afte
   }
 
   static PollIntervals of(StorageSettings settings) {
-    Duration interval = settings.find(JdbcStorageProvider.POLL_INTERVAL).orElse(null);
+    Duration interval = settings.find(JdbcOptions.POLL_INTERVAL).orElse(null);
     if (interval == null) {
       return DEFAULT;
     }
-    Duration lease = settings.get(JdbcStorageProvider.LEASE);
+    Duration lease = settings.get(JdbcOptions.LEASE);
     if (interval.multipliedBy(2).compareTo(lease) > 0) {
       throw new IllegalArgumentException(
           settings.spelling().of("jdbc_poll_interval")

@@ -78,7 +78,7 @@ class CommitDuringTakeoverTest {
     try (Storage storage = database.open();
         Connection connection = database.server().connect(database.name());
         Handle handle = Jdbi.open(connection)) {
-      DatabaseAddress address = JdbcStorageProvider.readUrl(database.url());
+      DatabaseAddress address = JdbcOptions.readUrl(database.url());
       HeadTable heads = new HeadTable(address.dialect(), io.registrar.spi.RegistryName.DEFAULT);
       HeadRow seen = heads.read(handle).orElseThrow();
       ServerState server = address.dialect().setUp(connection, address);

@@ -15,8 +15,7 @@ class DatabaseAddressTest {
 
   @Test
   void eachOfSeveralHostsHasAnAddressWithTheSameParameters() {
-    DatabaseAddress all =
-        JdbcStorageProvider.readUrl("jdbc:postgresql://a,[::1]:5433,a/db" + PARAMETERS);
+    DatabaseAddress all = JdbcOptions.readUrl("jdbc:postgresql://a,[::1]:5433,a/db" + PARAMETERS);
     assertThat(all).hasToString("a:5432,[::1]:5433,a:5432/db");
     List<DatabaseAddress> hosts = all.hosts();
     assertThat(hosts).extracting(DatabaseAddress::shown).containsExactly("a:5432", "[::1]:5433");
@@ -31,7 +30,7 @@ class DatabaseAddressTest {
   @Test
   void aSingleHostIsLeftAsItWasGiven() {
     for (String url : List.of("jdbc:postgresql:db", "jdbc:postgresql://a/db" + PARAMETERS)) {
-      DatabaseAddress only = JdbcStorageProvider.readUrl(url);
+      DatabaseAddress only = JdbcOptions.readUrl(url);
       assertThat(only.hosts()).containsExactly(only);
       assertThat(only.url()).isEqualTo(url);
     }
@@ -40,9 +39,9 @@ class DatabaseAddressTest {
   @Test
   void loadBalancingRandomizesTheHostOrder() {
     String hosts = IntStream.range(0, 50).mapToObj(i -> "h" + i).collect(Collectors.joining(","));
-    DatabaseAddress ordered = JdbcStorageProvider.readUrl("jdbc:postgresql://" + hosts + "/db");
+    DatabaseAddress ordered = JdbcOptions.readUrl("jdbc:postgresql://" + hosts + "/db");
     DatabaseAddress balanced =
-        JdbcStorageProvider.readUrl("jdbc:postgresql://" + hosts + "/db?loadBalanceHosts=true");
+        JdbcOptions.readUrl("jdbc:postgresql://" + hosts + "/db?loadBalanceHosts=true");
     assertThat(ordered.hosts()).isEqualTo(ordered.hosts());
     assertThat(balanced.hosts())
         .isNotEqualTo(balanced.hosts())

@@ -146,7 +146,7 @@ class ElectionTest {
         "insert into registrar_lease values ('"
             + RegistryName.DEFAULT
             + "', 7, 'gone', 'http://gone', now() + interval '1 year')");
-    Dialect dialect = JdbcStorageProvider.readUrl(database.url()).dialect();
+    Dialect dialect = JdbcOptions.readUrl(database.url()).dialect();
     LeaseTable shorter = new LeaseTable(dialect, RegistryName.DEFAULT, Duration.ofMillis(100));
     LeaseTable renewing = new LeaseTable(dialect, RegistryName.DEFAULT, Duration.ofHours(1));
     try (Handle handle = Jdbi.open(database.server().connect(database.name()))) {

@@ -174,7 +174,7 @@ class LeaseHolderTest {
 
   /** The first term, without a thread that renews it. */
   private LeaseLeadership askedAgo(Duration ago) {
-    Database database = ((JdbcStorage) own).database();
+    Database database = ((OpenRegistry) own).database();
     LeaseTable leases = new LeaseTable(database.dialect(), database.registry(), LEASE);
     return new LeaseLeadership(database, leases, A, 1, System.nanoTime() - ago.toNanos());
   }

@@ -229,7 +229,7 @@ class MariaDbTest {
 
   @Test
   void theServersClockCountsIfOnlyTheServerSeesTwoMachines() throws Exception {
-    Dialect dialect = JdbcStorageProvider.readUrl(server.url(database)).dialect();
+    Dialect dialect = JdbcOptions.readUrl(server.url(database)).dialect();
     // Another address of the loopback interface stands for a proxy beside the master.
     try (Handle proxied = logIn("&localSocketAddress=" + SecondLoopback.address());
         Handle direct = logIn("")) {
@@ -243,7 +243,7 @@ class MariaDbTest {
 
   @Test
   void theServersClockDoesNotCountIfADetourLeadsBackHere() throws Exception {
-    Dialect dialect = JdbcStorageProvider.readUrl(server.url(database)).dialect();
+    Dialect dialect = JdbcOptions.readUrl(server.url(database)).dialect();
     try (Handle handle = logIn("")) {
       handle.execute("set @elsewhere = true");
       assertThat(dialect.clockElsewhere(handle)).isEmpty();
@@ -252,7 +252,7 @@ class MariaDbTest {
 
   private Handle logIn(String parameters) throws SQLException {
     assumeTrue(OS.LINUX.isCurrentOs(), "the machine's name is known only on Linux");
-    Dialect dialect = JdbcStorageProvider.readUrl(server.url(database) + parameters).dialect();
+    Dialect dialect = JdbcOptions.readUrl(server.url(database) + parameters).dialect();
     Properties login = new Properties();
     login.setProperty("user", "registrar");
     login.setProperty("password", MySqlServer.PASSWORD);
@@ -263,7 +263,7 @@ class MariaDbTest {
 
   @Test
   void theServersClockCountsIfItIsElsewhere() throws Exception {
-    Dialect dialect = JdbcStorageProvider.readUrl(server.url(database)).dialect();
+    Dialect dialect = JdbcOptions.readUrl(server.url(database)).dialect();
     try (Storage storage = open();
         Handle handle = Jdbi.open(server.connect(database))) {
       assertThat(storage.clockElsewhere(TIMEOUT)).isEmpty();

@@ -19,7 +19,7 @@ class PasswordInUrlTest {
       })
   void itIsRefusedAndNotQuoted(String url) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> JdbcStorageProvider.readUrl(url))
+        .isThrownBy(() -> JdbcOptions.readUrl(url))
         .withMessageContaining("must not hold a password")
         .withMessageNotContaining("hunter2");
   }

@@ -150,7 +150,7 @@ class SlowLeaseTest {
           "insert into registrar_lease values ('"
               + RegistryName.DEFAULT
               + "', 7, 'a', '', now() + interval '8 s')");
-      Database database = ((JdbcStorage) storage).database();
+      Database database = ((OpenRegistry) storage).database();
       LeaseTable leases =
           new LeaseTable(database.dialect(), database.registry(), database.settings().lease());
       long asked = System.nanoTime() - Duration.ofSeconds(12).toNanos();

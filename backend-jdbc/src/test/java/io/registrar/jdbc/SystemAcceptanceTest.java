@@ -137,7 +137,7 @@ class SystemAcceptanceTest {
       StorageSession session = TestDatabase.lead(master);
       copy(old, next);
       accept(old, next, next);
-      ((JdbcStorage) master).database().hosts().survey(JdbcStorageProvider.readUrl(next.url(NAME)));
+      ((JdbcStorage) master).database().hosts().survey(JdbcOptions.readUrl(next.url(NAME)));
       session.commit(TestDatabase.put("b", "after"), TIMEOUT);
       assertThat(ids(old)).containsExactly("a");
       assertThat(ids(next)).containsExactly("a", "b");

@@ -16,9 +16,6 @@ import org.apache.zookeeper.Op;
  * position if they are unchanged. Used by one thread.
  */
 final class ReadPipeline {
-  /** The servers' default {@code zookeeper.multiRead.maxOps}: they refuse a longer request. */
-  static final int MAX_READS = 1_000;
-
   /** How many requests are in flight. */
   private static final int MAX_IN_FLIGHT = 4;
 

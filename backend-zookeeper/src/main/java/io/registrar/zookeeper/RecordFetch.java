@@ -24,7 +24,7 @@ final class RecordFetch {
   private static final int ANSWER_BYTES = 4 << 20;
 
   /** How many records a request asks for at most; it reads the fence and the head too. */
-  private static final int MAX_RECORDS = ReadPipeline.MAX_READS - HeadReader.READS;
+  private static final int MAX_RECORDS = EnsembleClient.MAX_READS - HeadReader.READS;
 
   /** The wire overhead per record in a response. */
   private static final int STAT_BYTES = 90;

@@ -52,7 +52,7 @@ final class ZooKeeperFailures {
                   + ": ZooKeeper answered BADARGUMENTS for "
                   + path
                   + ": check that zookeeper.multiRead.maxOps on the servers is at least "
-                  + ReadPipeline.MAX_READS
+                  + EnsembleClient.MAX_READS
                   + ", and zookeeper.multiRead.maxResponseBytes at least its default");
       case EPHEMERALONLOCALSESSION ->
           new IncompatibleException(

@@ -22,7 +22,7 @@ import org.jdbi.v3.core.Handle;
  *
  * <p>To add a database, implement this interface, with the statements that {@code Sql} lists and a
  * {@code SqlRecords}, in a package beside {@code internal.postgres} and {@code internal.mysql}.
- * Choose it by its URL in {@code JdbcStorageProvider.readUrl}, and subclass the kit as {@code
+ * Choose it by its URL in {@code JdbcOptions.readUrl}, and subclass the kit as {@code
  * MariaDbTckTest} does. {@code MariaDbTest} and {@code MariaDbFailoverTest} show what the kit
  * cannot cause.
  *
