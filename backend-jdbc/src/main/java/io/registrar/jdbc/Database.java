@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /** The source of all connections to one registry's database. Thread-safe. */
-final class Database implements AutoCloseable {
+public final class Database implements AutoCloseable {
   private final RegistryName registry;
   private final JdbcSettings settings;
   private final Watchdog watchdog;
@@ -27,7 +27,7 @@ final class Database implements AutoCloseable {
   private final SqlRecords records;
   private final Optional<Dialect.HeadLockMonitor> headLockMonitor;
 
-  Database(RegistryName registry, JdbcSettings settings) {
+  public Database(RegistryName registry, JdbcSettings settings) {
     this.registry = registry;
     this.settings = settings;
     watchdog = new Watchdog(registry.text());
@@ -45,44 +45,44 @@ final class Database implements AutoCloseable {
     headLockMonitor = dialect().headLockMonitor(pool::borrow, watchdog);
   }
 
-  RegistryName registry() {
+  public RegistryName registry() {
     return registry;
   }
 
-  JdbcSettings settings() {
+  public JdbcSettings settings() {
     return settings;
   }
 
-  DatabaseAddress address() {
+  public DatabaseAddress address() {
     return settings.address();
   }
 
-  Watchdog watchdog() {
+  public Watchdog watchdog() {
     return watchdog;
   }
 
-  ServerIdentityGuard system() {
+  public ServerIdentityGuard system() {
     return system;
   }
 
-  HostConnector hosts() {
+  public HostConnector hosts() {
     return hosts;
   }
 
-  HeadTable heads() {
+  public HeadTable heads() {
     return heads;
   }
 
-  SqlRecords records() {
+  public SqlRecords records() {
     return records;
   }
 
-  Dialect dialect() {
+  public Dialect dialect() {
     return address().dialect();
   }
 
   /** Frees the head for a takeover or commit resolution, until the guard is closed. */
-  Watchdog.Guard watchHead(BoundedConnection waiting, Deadline deadline) throws SQLException {
+  public Watchdog.Guard watchHead(BoundedConnection waiting, Deadline deadline) throws SQLException {
     return headLockMonitor.isPresent() ? headLockMonitor.get().watch(waiting, deadline) : () -> {};
   }
 
@@ -93,7 +93,7 @@ final class Database implements AutoCloseable {
         : () -> {};
   }
 
-  BoundedConnection bound(HostConnector.Login login) {
+  public BoundedConnection bound(HostConnector.Login login) {
     return new BoundedConnection(login.connection(), dialect(), watchdog);
   }
 
@@ -102,7 +102,7 @@ final class Database implements AutoCloseable {
    *
    * @throws DamagedException if there is none any more
    */
-  HeadRow head(Handle handle) throws DamagedException {
+  public HeadRow head(Handle handle) throws DamagedException {
     return heads
         .read(handle)
         .orElseThrow(
@@ -117,22 +117,22 @@ final class Database implements AutoCloseable {
   }
 
   /** Opens a dedicated connection, which the caller must close. */
-  HostConnector.Login logIn(Deadline deadline) throws SQLException {
+  public HostConnector.Login logIn(Deadline deadline) throws SQLException {
     return primary.connect(deadline);
   }
 
   /** Opens a dedicated write connection, which the caller must close. */
-  WriteConnection writer(Deadline deadline) throws SQLException {
+  public WriteConnection writer(Deadline deadline) throws SQLException {
     return new WriteConnection(primary.connect(deadline), this);
   }
 
   /** Borrows a pooled connection; closing it returns it. */
-  BoundedConnection borrow(Deadline deadline) throws SQLException {
+  public BoundedConnection borrow(Deadline deadline) throws SQLException {
     return pool.borrow(deadline);
   }
 
   /** On MariaDB and MySQL, a session does not get the rights that are granted after its login. */
-  void renewPool() {
+  public void renewPool() {
     pool.renew();
   }
 

@@ -11,16 +11,16 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
 /** One registry's head, and the history of its epochs: at which version each began. */
-record HeadTable(Dialect dialect, RegistryName registry) {
+public record HeadTable(Dialect dialect, RegistryName registry) {
   /** The number of epochs retained, which limits how far back a commit in doubt can be resolved. */
   private static final int KEPT_EPOCHS = 1000;
 
-  Optional<HeadRow> read(Handle handle) {
+  public Optional<HeadRow> read(Handle handle) {
     return SqlScripts.row(query(handle, Sql.READ_HEAD), HeadRow::durable);
   }
 
   /** Creates an empty registry's head, unless a head or orphaned records exist. */
-  void create(Handle handle, ServerState server) {
+  public void create(Handle handle, ServerState server) {
     handle
         .createUpdate(dialect.sql(Sql.CREATE_HEAD))
         .bind("name", registry.text())
@@ -30,7 +30,7 @@ record HeadTable(Dialect dialect, RegistryName registry) {
   }
 
   /** Empty if another takeover won. Conditional, so that a delayed one fences no later session. */
-  Optional<HeadRow> take(
+  public Optional<HeadRow> take(
       Handle handle, HeadRow seen, long epoch, String owner, ServerState server) {
     return SqlScripts.row(
         query(handle, Sql.TAKE_HEAD)
@@ -44,7 +44,7 @@ record HeadTable(Dialect dialect, RegistryName registry) {
   }
 
   /** Invalidates all commits with an earlier guard; empty if the epoch has ended. Idempotent. */
-  Optional<HeadRow> raiseGuard(Handle handle, long epoch, long commitGuard, ServerState server) {
+  public Optional<HeadRow> raiseGuard(Handle handle, long epoch, long commitGuard, ServerState server) {
     return SqlScripts.row(
         query(handle, Sql.RAISE_GUARD)
             .bind("epoch", epoch)
@@ -54,12 +54,12 @@ record HeadTable(Dialect dialect, RegistryName registry) {
   }
 
   /** Whether the takeovers up to this head cannot have deleted the row of a later epoch. */
-  static boolean retainsAllAfter(long epoch, HeadRow head) {
+  public static boolean retainsAllAfter(long epoch, HeadRow head) {
     return head.epoch() - KEPT_EPOCHS <= epoch;
   }
 
   /** The version at which the first retained epoch after this one began. */
-  Optional<Long> versionAtNextEpoch(Handle handle, long epoch) {
+  public Optional<Long> versionAtNextEpoch(Handle handle, long epoch) {
     return SqlScripts.row(
         query(handle, Sql.NEXT_EPOCH).bind("epoch", epoch), row -> row.getLong(1));
   }

@@ -11,21 +11,21 @@ import io.registrar.spi.DamagedException;
  *
  * <p>May be used by any thread.
  */
-final class HighWaterMark {
+public final class HighWaterMark {
   private final DatabaseAddress address;
   private long epoch;
   private long version;
 
-  HighWaterMark(DatabaseAddress address) {
+  public HighWaterMark(DatabaseAddress address) {
     this.address = address;
   }
 
   /** The lower bound for any head read from now on. */
-  synchronized Mark mark() {
+  public synchronized Mark mark() {
     return new Mark(epoch, version, address);
   }
 
-  synchronized void raise(HeadRow head) {
+  public synchronized void raise(HeadRow head) {
     epoch = Math.max(epoch, head.epoch());
     version = Math.max(version, head.version());
   }
@@ -37,11 +37,11 @@ final class HighWaterMark {
    * @param version the latest version
    * @param address the database
    */
-  record Mark(long epoch, long version, DatabaseAddress address) {
+  public record Mark(long epoch, long version, DatabaseAddress address) {
     /**
      * @throws DamagedException if the head is behind this mark
      */
-    HeadRow require(HeadRow head) throws DamagedException {
+    public HeadRow require(HeadRow head) throws DamagedException {
       if (!head.isAtLeast(epoch, version)) {
         throw new DamagedException(
             "the registry at "

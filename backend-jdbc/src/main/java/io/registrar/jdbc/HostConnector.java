@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Logs in to a host within a deadline, and configures the session independently of the server's
  * defaults. Thread-safe.
  */
-final class HostConnector {
+public final class HostConnector {
   /** What pipes have given as passwords: they cannot be read again for the next login. */
   private static final Map<Path, List<String>> PIPED = new HashMap<>();
 
@@ -51,7 +51,7 @@ final class HostConnector {
    * @param connection with the login's network timeout removed
    * @param server the state that the server reported
    */
-  record Login(DatabaseAddress host, Connection connection, ServerState server) {
+  public record Login(DatabaseAddress host, Connection connection, ServerState server) {
     /** Closes a connection that will not be used. */
     void discard() {
       try {
@@ -66,7 +66,7 @@ final class HostConnector {
    * Opens a connection without checking whether the server may be used. Any login may reveal an
    * accepted successor, also while the old server answers.
    */
-  Login connect(DatabaseAddress host, Deadline deadline) throws SQLException {
+  public Login connect(DatabaseAddress host, Deadline deadline) throws SQLException {
     Connection connection = logIn(host, deadline);
     try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
       // The socket timeout covered only the login; from now on the watchdog bounds every call.
@@ -112,7 +112,7 @@ final class HostConnector {
   }
 
   /** Logs in to a host only to renew its warnings and see its state; empty if that fails. */
-  Optional<ServerState> survey(DatabaseAddress host) {
+  public Optional<ServerState> survey(DatabaseAddress host) {
     try {
       Login login = connect(host, Deadline.after(settings.connectTimeout()));
       login.discard();
@@ -124,7 +124,7 @@ final class HostConnector {
     }
   }
 
-  List<String> warnings() {
+  public List<String> warnings() {
     return warnings.all();
   }
 

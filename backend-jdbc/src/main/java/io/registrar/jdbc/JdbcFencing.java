@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /** Raises the epoch, and so fences every earlier session (rules 3.1 and 3.4). */
-final class JdbcFencing {
+public final class JdbcFencing {
   private final Database database;
   private final HighWaterMark.Mark least;
   private final String owner;
@@ -21,7 +21,7 @@ final class JdbcFencing {
   /**
    * @param least the lower bound for the head
    */
-  JdbcFencing(Database database, HighWaterMark.Mark least, String owner, Floor floor) {
+  public JdbcFencing(Database database, HighWaterMark.Mark least, String owner, Floor floor) {
     this.database = database;
     this.least = least;
     this.owner = owner;
@@ -34,9 +34,9 @@ final class JdbcFencing {
    * @param head the resulting head
    * @param writer the write connection, now owned by the caller
    */
-  record Taken(HeadRow head, WriteConnection writer) {}
+  public record Taken(HeadRow head, WriteConnection writer) {}
 
-  Taken take(Deadline deadline) throws SQLException, StorageException {
+  public Taken take(Deadline deadline) throws SQLException, StorageException {
     WriteConnection writer = database.writer(deadline);
     boolean taken = false;
     try (Watchdog.Guard guard = database.watchHead(writer.connection(), deadline)) {

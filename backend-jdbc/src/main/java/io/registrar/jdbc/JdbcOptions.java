@@ -13,17 +13,17 @@ import java.time.Duration;
 import java.util.Map;
 
 /** The options of this storage, and how their texts are read. */
-final class JdbcOptions {
-  static final StorageOption<DatabaseAddress> URL = urlWith(Map.of());
+public final class JdbcOptions {
+  public static final StorageOption<DatabaseAddress> URL = urlWith(Map.of());
 
-  static final StorageOption<String> USER =
+  public static final StorageOption<String> USER =
       StorageOption.text("jdbc_user", "NAME", "Login name, unless the URL has one.");
 
-  static final StorageOption<Path> PASSWORD_FILE =
+  public static final StorageOption<Path> PASSWORD_FILE =
       StorageOption.path(
           "jdbc_password_file", "File whose first line is the password; read at every login.");
 
-  static final StorageOption<Integer> POOL_SIZE =
+  public static final StorageOption<Integer> POOL_SIZE =
       StorageOption.integer(
               "jdbc_pool_size",
               "Maximum read connections; the leader has one more for writing.",
@@ -31,26 +31,26 @@ final class JdbcOptions {
               1000)
           .orElse("16");
 
-  static final StorageOption<Integer> FETCH_SIZE =
+  public static final StorageOption<Integer> FETCH_SIZE =
       StorageOption.integer(
               "jdbc_fetch_size", "Maximum number of records fetched at a time.", 1, 100_000)
           .orElse("2000");
 
-  static final StorageOption<Duration> CONNECT_TIMEOUT =
+  public static final StorageOption<Duration> CONNECT_TIMEOUT =
       StorageOption.duration("jdbc_connect_timeout", "Login timeout per host.").orElse("5secs");
 
-  static final StorageOption<Duration> LEASE =
+  public static final StorageOption<Duration> LEASE =
       StorageOption.of(
               "jdbc_lease", "DURATION", "Duration of the leader's lease.", JdbcOptions::readLease)
           .orElse("10secs");
 
-  static final StorageOption<Duration> POLL_INTERVAL =
+  public static final StorageOption<Duration> POLL_INTERVAL =
       StorageOption.of(
           "jdbc_poll_interval",
           "DURATION",
           "How often a standby polls, from 200ms to 2secs; by default, 17 times a second in all.",
           PollIntervals::parse);
-  static final StorageOption<Long> ACCEPT_SYSTEM =
+  public static final StorageOption<Long> ACCEPT_SYSTEM =
       StorageOption.of(
           "jdbc_accept_system",
           "IDENTIFIER",
@@ -59,7 +59,7 @@ final class JdbcOptions {
 
   private JdbcOptions() {}
 
-  static StorageOption<DatabaseAddress> urlWith(Map<String, String> driverProperties) {
+  public static StorageOption<DatabaseAddress> urlWith(Map<String, String> driverProperties) {
     return StorageOption.of(
         "jdbc_url",
         "jdbc:postgresql://HOST/DATABASE",
@@ -67,7 +67,7 @@ final class JdbcOptions {
         text -> readUrl(text, driverProperties));
   }
 
-  static DatabaseAddress readUrl(String text) {
+  public static DatabaseAddress readUrl(String text) {
     return readUrl(text, Map.of());
   }
 

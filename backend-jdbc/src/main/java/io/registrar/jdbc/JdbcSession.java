@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The session of one epoch. Serializes its calls and releases its resources. */
-final class JdbcSession implements StorageSession, OpenRegistry.Resource {
+public final class JdbcSession implements StorageSession, OpenRegistry.Resource {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSession.class);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
@@ -32,7 +32,7 @@ final class JdbcSession implements StorageSession, OpenRegistry.Resource {
    * @param taken the fence, and the connection to write on
    * @param floor the version that the first commit must exceed
    */
-  JdbcSession(OpenRegistry storage, JdbcFencing.Taken taken, SessionSnapshot snapshot, long floor) {
+  public JdbcSession(OpenRegistry storage, JdbcFencing.Taken taken, SessionSnapshot snapshot, long floor) {
     this.storage = storage;
     this.database = storage.database();
     this.writer = new ReconnectingWriter(database, taken.writer());

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
  * @param acceptedSystem another server that the registry was moved to on purpose
  * @param spelling how messages name an option
  */
-record JdbcSettings(
+public record JdbcSettings(
     DatabaseAddress address,
     Optional<String> user,
     Optional<Path> passwordFile,
@@ -36,7 +36,7 @@ record JdbcSettings(
     Optional<Long> acceptedSystem,
     OptionSpelling spelling) {
 
-  static JdbcSettings of(
+  public static JdbcSettings of(
       StorageSettings settings,
       UnaryOperator<DatabaseAddress> detour,
       Optional<LoginSupply> supply) {

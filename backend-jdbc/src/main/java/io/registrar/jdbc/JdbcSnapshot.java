@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * A read-only, repeatable-read transaction. It ends, and its connection goes back to the pool, with
  * the last record or with {@link #close}.
  */
-final class JdbcSnapshot extends AbstractSnapshot
+public final class JdbcSnapshot extends AbstractSnapshot
     implements SessionSnapshot, OpenRegistry.Resource {
   private static final String END = "commit";
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSnapshot.class);
@@ -53,7 +53,7 @@ final class JdbcSnapshot extends AbstractSnapshot
    * @param head the head within the transaction
    * @param connection on which the transaction was begun
    */
-  JdbcSnapshot(
+  public JdbcSnapshot(
       HeadRow head,
       BoundedConnection connection,
       Database database,

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * makes each poll, so that a long step or a silent server does not keep {@link #next} beyond its
  * timeout; a later call takes the answer.
  */
-final class JournalPoller implements ChangeFeed, OpenRegistry.Resource {
+public final class JournalPoller implements ChangeFeed, OpenRegistry.Resource {
 
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
@@ -67,7 +67,7 @@ final class JournalPoller implements ChangeFeed, OpenRegistry.Resource {
   private ChangeEvent last = new ChangeEvent.Quiet();
   private Deadline overdue = Deadline.after(Duration.ZERO);
 
-  JournalPoller(OpenRegistry storage, long afterVersion) {
+  public JournalPoller(OpenRegistry storage, long afterVersion) {
     this.storage = storage;
     this.version = afterVersion;
     this.schedule = new PollSchedule(storage.database().settings().polls());

@@ -61,7 +61,7 @@ import org.jdbi.v3.core.Handle;
  * assumption fails, and while an elector on a busy machine goes on leading as it tries to regain an
  * ended lease ({@code LeaseKeeper}).
  */
-final class LeaseElection implements Election, OpenRegistry.Resource {
+public final class LeaseElection implements Election, OpenRegistry.Resource {
   static final Duration POLL_INTERVAL = PollIntervals.DEFAULT.lease();
 
   /** Then the lease is left to expire, or a candidate that never hears a reply would block all. */
@@ -86,7 +86,7 @@ final class LeaseElection implements Election, OpenRegistry.Resource {
   /** The last lease that any candidate has won here, kept after its end for rule 5. */
   private volatile Optional<LeaseLeadership> lastWon = Optional.empty();
 
-  LeaseElection(OpenRegistry storage) {
+  public LeaseElection(OpenRegistry storage) {
     this.storage = storage;
     this.database = storage.database();
     this.lease = database.settings().lease();

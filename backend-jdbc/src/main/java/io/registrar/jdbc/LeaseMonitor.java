@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>May be used by any thread.
  */
-final class LeaseMonitor {
+public final class LeaseMonitor {
   /** In our own lease periods. A leader renews three times in each of its own (rule 6). */
   private static final int ABANDONED_AFTER_LEASES = 10;
 
@@ -31,7 +31,7 @@ final class LeaseMonitor {
   /**
    * @param lease this master's lease period
    */
-  LeaseMonitor(Duration lease) {
+  public LeaseMonitor(Duration lease) {
     timeout = lease.multipliedBy(ABANDONED_AFTER_LEASES);
   }
 
@@ -40,7 +40,7 @@ final class LeaseMonitor {
    *
    * @param end the expiry of an unexpired lease; each renewal changes it
    */
-  synchronized boolean isAbandoned(String end) {
+  public synchronized boolean isAbandoned(String end) {
     if (!end.equals(seen)) {
       seen = end;
       renewal = Deadline.after(timeout);

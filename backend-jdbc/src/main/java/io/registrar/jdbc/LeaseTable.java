@@ -18,13 +18,13 @@ import org.jdbi.v3.core.statement.Query;
  * One registry's lease, under the database's clock. The numbered rules are those of {@link
  * LeaseElection}.
  */
-final class LeaseTable {
+public final class LeaseTable {
   private final Dialect dialect;
   private final String name;
   private final long millis;
   private final LeaseMonitor monitor;
 
-  LeaseTable(Dialect dialect, RegistryName registry, Duration lease) {
+  public LeaseTable(Dialect dialect, RegistryName registry, Duration lease) {
     this.dialect = dialect;
     name = registry.text();
     millis = lease.toMillis();
@@ -36,14 +36,14 @@ final class LeaseTable {
    *
    * @param end its expiry, as the server writes it
    */
-  record Held(Candidate holder, long leaseNumber, String end) {}
+  public record Held(Candidate holder, long leaseNumber, String end) {}
 
   /** Names a leadership. The number alone would come again after a restore of the database. */
   static String identity(Candidate holder, long leaseNumber) {
     return leaseNumber + "-" + UUID.nameUUIDFromBytes(holder.id().getBytes(UTF_8));
   }
 
-  Optional<Held> read(Handle handle) {
+  public Optional<Held> read(Handle handle) {
     return SqlScripts.row(
         query(handle, Sql.READ_LEASE),
         row ->
@@ -62,7 +62,7 @@ final class LeaseTable {
    * Takes the lease if it is free, or still the one to be replaced (rule 1). Returns the new
    * number.
    */
-  OptionalLong take(Handle handle, Candidate candidate, Optional<Held> replaced) {
+  public OptionalLong take(Handle handle, Candidate candidate, Optional<Held> replaced) {
     Query win =
         query(handle, Sql.WIN_LEASE)
             .bind("holder", candidate.id())
@@ -73,14 +73,14 @@ final class LeaseTable {
   }
 
   /** Extends the lease to one period from now; false if it was lost (rule 2). */
-  boolean renew(Handle handle, long leaseNumber) {
+  public boolean renew(Handle handle, long leaseNumber) {
     return SqlScripts.lastCount(
             query(handle, Sql.RENEW_LEASE).bind("term", leaseNumber).bind("millis", millis))
         == 1;
   }
 
   /** Releases the lease, so that the next candidate wins (rule 4). */
-  int release(Handle handle, long leaseNumber) {
+  public int release(Handle handle, long leaseNumber) {
     return handle
         .createUpdate(dialect.sql(Sql.RELEASE_LEASE))
         .bind("name", name)
@@ -89,7 +89,7 @@ final class LeaseTable {
   }
 
   /** Ends another's lease, as the rules' exception; false if it has changed since it was read. */
-  boolean endUnrenewed(Handle handle, Held seen) {
+  public boolean endUnrenewed(Handle handle, Held seen) {
     return handle
             .createUpdate(dialect.sql(Sql.END_UNRENEWED_LEASE))
             .bind("name", name)

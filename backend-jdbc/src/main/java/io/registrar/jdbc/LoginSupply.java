@@ -16,13 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks an embedder's supplier on a thread of its own, so that it cannot outlast a timeout. */
-final class LoginSupply {
+public final class LoginSupply {
   private static final Logger LOG = LoggerFactory.getLogger(LoginSupply.class);
 
   private final Callable<PasswordAuthentication> supplier;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
 
-  LoginSupply(Callable<PasswordAuthentication> supplier) {
+  public LoginSupply(Callable<PasswordAuthentication> supplier) {
     this.supplier = supplier;
   }
 

@@ -8,7 +8,7 @@ import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 
 /** What sessions, feeds and the election need of the storage that has made them. */
-interface OpenRegistry {
+public interface OpenRegistry {
   Database database();
 
   HighWaterMark highWater();

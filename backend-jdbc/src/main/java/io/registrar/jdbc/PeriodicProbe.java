@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A thread that repeats a probe until it is stopped. */
-final class PeriodicProbe {
+public final class PeriodicProbe {
   private static final Logger LOG = LoggerFactory.getLogger(PeriodicProbe.class);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
@@ -21,7 +21,7 @@ final class PeriodicProbe {
   /**
    * @param probe the periodic task; returns the delay until its next run
    */
-  PeriodicProbe(String name, Duration first, Supplier<Duration> probe) {
+  public PeriodicProbe(String name, Duration first, Supplier<Duration> probe) {
     Daemons.start("registrar-jdbc-" + name, SurvivingTask.loop(() -> run(first, probe)));
   }
 
@@ -48,7 +48,7 @@ final class PeriodicProbe {
   }
 
   /** Idempotent; does not wait for a running probe. */
-  void end() {
+  public void end() {
     ended.countDown();
   }
 }

@@ -12,8 +12,8 @@ import java.time.Duration;
  * @param busy the same, within a second of a commit
  * @param afterRead before a feed's next poll, when another read has found the head unchanged
  */
-record PollIntervals(Duration lease, Duration idle, Duration busy, Duration afterRead) {
-  static final PollIntervals DEFAULT =
+public record PollIntervals(Duration lease, Duration idle, Duration busy, Duration afterRead) {
+  public static final PollIntervals DEFAULT =
       new PollIntervals(
           Duration.ofMillis(200),
           Duration.ofMillis(85),

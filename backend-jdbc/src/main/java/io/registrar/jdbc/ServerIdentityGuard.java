@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * followed only if it holds the operator's acceptance as the successor of the known one. May be
  * used by any thread.
  */
-final class ServerIdentityGuard {
+public final class ServerIdentityGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ServerIdentityGuard.class);
   private static final String SYSTEM_ID = "system_id";
   private static final String TIMELINE = "timeline";
@@ -59,7 +59,7 @@ final class ServerIdentityGuard {
    * @param server the server on which it was found
    * @throws UnfitServerException if they do not match
    */
-  void expect(HeadRow head, ServerState server) throws UnfitServerException {
+  public void expect(HeadRow head, ServerState server) throws UnfitServerException {
     try (Mutex held = lock.hold()) {
       explicitlyAccepted = accepted.isPresent() && accepted.get() == server.systemId();
       systemId = explicitlyAccepted || head.systemId() == 0 ? server.systemId() : head.systemId();
@@ -96,7 +96,7 @@ final class ServerIdentityGuard {
    *
    * @param seen an earlier result of {@link #toRemember}
    */
-  void recall(Map<String, Long> seen) {
+  public void recall(Map<String, Long> seen) {
     try (Mutex held = lock.hold()) {
       long last = seen.getOrDefault(TIMELINE, 0L);
       long system = seen.getOrDefault(SYSTEM_ID, 0L);
@@ -154,7 +154,7 @@ final class ServerIdentityGuard {
   }
 
   /** The system identifier and the highest timeline seen. */
-  Map<String, Long> toRemember() {
+  public Map<String, Long> toRemember() {
     try (Mutex held = lock.hold()) {
       return systemId == null || (systemId == 0 && timeline == 0)
           ? Map.of()
@@ -234,7 +234,7 @@ final class ServerIdentityGuard {
   /**
    * Follows a promotion, if this is a primary on a later timeline. Its predecessor is then left.
    */
-  void notice(ServerState server) {
+  public void notice(ServerState server) {
     try (Mutex held = lock.hold()) {
       boolean primary = isKnown(server) && server.objection().isEmpty() && !server.unclaimed();
       if (primary && timeline != 0 && server.timeline() > timeline) {
@@ -298,7 +298,7 @@ final class ServerIdentityGuard {
   }
 
   /** The server's timeline, and the number of timeline changes accepted so far. */
-  Map<String, Long> gauges() {
+  public Map<String, Long> gauges() {
     try (Mutex held = lock.hold()) {
       return Map.of(TIMELINE, (long) timeline, "timeline_changes", promotions);
     }

@@ -8,12 +8,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What the last login at each host found unsafe. Logs each finding when it is new. Thread-safe. */
-final class ServerWarnings {
+public final class ServerWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(ServerWarnings.class);
 
   private final Map<String, List<String>> byHost = new TreeMap<>();
 
-  void found(DatabaseAddress host, List<String> findings) {
+  public void found(DatabaseAddress host, List<String> findings) {
     List<String> now = findings.stream().map(it -> "the server " + host + ": " + it).toList();
     List<String> before;
     synchronized (this) {
@@ -24,7 +24,7 @@ final class ServerWarnings {
         .forEach(it -> LOG.warn("Check {}", it));
   }
 
-  synchronized List<String> all() {
+  public synchronized List<String> all() {
     return byHost.values().stream().flatMap(List::stream).toList();
   }
 }

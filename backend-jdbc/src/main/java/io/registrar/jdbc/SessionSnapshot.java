@@ -10,7 +10,7 @@ import io.registrar.spi.StoredRecord;
 import java.util.Optional;
 
 /** A session's snapshot, which reports whether it has been read. */
-interface SessionSnapshot extends Snapshot {
+public interface SessionSnapshot extends Snapshot {
   /** Whether nothing is left to read. May be called by any thread. */
   boolean isOver();
 
@@ -23,7 +23,7 @@ interface SessionSnapshot extends Snapshot {
     private final long nowEpoch;
     private volatile boolean closed;
 
-    Overtaken(HeadRow atFence, long nowEpoch) {
+    public Overtaken(HeadRow atFence, long nowEpoch) {
       this.atFence = atFence;
       this.nowEpoch = nowEpoch;
     }

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The connection that a session writes on, with its statement prepared. Used by one thread. */
-final class WriteConnection {
+public final class WriteConnection {
   private static final Logger LOG = LoggerFactory.getLogger(WriteConnection.class);
 
   private final BoundedConnection connection;
@@ -30,33 +30,33 @@ final class WriteConnection {
     this.database = database;
   }
 
-  BoundedConnection connection() {
+  public BoundedConnection connection() {
     return connection;
   }
 
-  ServerState server() {
+  public ServerState server() {
     return server;
   }
 
   /** Commits. After an exception the outcome is unknown, unless the server reports a rollback. */
-  boolean commit(Batch batch, HeadRow known, long next, Deadline deadline) throws SQLException {
+  public boolean commit(Batch batch, HeadRow known, long next, Deadline deadline) throws SQLException {
     try (Watchdog.Guard guard = database.watchCommit(connection, deadline)) {
       return connection.call(deadline, raw -> commit.run(batch, known, next));
     }
   }
 
   /** Whether the connection is closed or its server has been replaced. */
-  boolean isClosed() {
+  public boolean isClosed() {
     return connection.isClosed() || system.isReplaced(server);
   }
 
   /** Aborts the connection, even during a call. */
-  void abort() {
+  public void abort() {
     connection.abort();
   }
 
   /** Closes the connection gracefully. Idempotent. */
-  void close() {
+  public void close() {
     try (BoundedConnection ended = connection;
         SqlRecords.Commits statement = commit) {
       LOG.debug("closing a write connection");

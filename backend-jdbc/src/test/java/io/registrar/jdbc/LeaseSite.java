@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** A new database of any dialect, for a test of the lease. */
-record LeaseSite(SqlServer server, String name) {
-  static final String ENGINES = "io.registrar.jdbc.LeaseSite#engines";
-  static final Duration SOON = Duration.ofSeconds(60);
-  static final Candidate A = new Candidate("a", "http://a:5050");
-  static final Candidate B = new Candidate("b", "http://b:5050");
+public record LeaseSite(SqlServer server, String name) {
+  public static final String ENGINES = "io.registrar.jdbc.LeaseSite#engines";
+  public static final Duration SOON = Duration.ofSeconds(60);
+  public static final Candidate A = new Candidate("a", "http://a:5050");
+  public static final Candidate B = new Candidate("b", "http://b:5050");
 
-  enum Engine {
+  public enum Engine {
     POSTGRESQL,
     MARIADB,
     MYSQL
@@ -36,7 +36,7 @@ record LeaseSite(SqlServer server, String name) {
         .filter(it -> it != Engine.MYSQL || System.getProperty("test.mysql.bin") != null);
   }
 
-  static LeaseSite of(Engine engine) throws Exception {
+  public static LeaseSite of(Engine engine) throws Exception {
     SqlServer server =
         engine == Engine.POSTGRESQL
             ? PostgresServer.shared()
@@ -44,19 +44,19 @@ record LeaseSite(SqlServer server, String name) {
     return new LeaseSite(server, server.createDatabase());
   }
 
-  InetSocketAddress address() {
+  public InetSocketAddress address() {
     return server.address();
   }
 
-  Storage open(String lease) throws StorageException {
+  public Storage open(String lease) throws StorageException {
     return open(lease, address());
   }
 
-  Storage open(String lease, InetSocketAddress at) throws StorageException {
+  public Storage open(String lease, InetSocketAddress at) throws StorageException {
     return open(lease, at, new JdbcStorageProvider());
   }
 
-  Storage open(String lease, InetSocketAddress at, JdbcStorageProvider provider)
+  public Storage open(String lease, InetSocketAddress at, JdbcStorageProvider provider)
       throws StorageException {
     String url =
         server instanceof MySqlServer mysql ? mysql.url(name, at) : PostgresServer.url(at, name);
@@ -67,7 +67,7 @@ record LeaseSite(SqlServer server, String name) {
   }
 
   /** After a first term, each win takes two seconds that nothing cancels, like a slow sync. */
-  void slowDown(Storage storage) throws StorageException {
+  public void slowDown(Storage storage) throws StorageException {
     storage.election().campaign(A, SOON).orElseThrow().resign();
     sql(
         server instanceof MySqlServer
@@ -81,7 +81,7 @@ record LeaseSite(SqlServer server, String name) {
                 for each row when (new.term > old.term) execute function slow()""");
   }
 
-  boolean isWriting() {
+  public boolean isWriting() {
     String sleepers =
         server instanceof MySqlServer
             ? "select 1 from information_schema.processlist where state = 'User sleep' and db"
@@ -89,11 +89,11 @@ record LeaseSite(SqlServer server, String name) {
     return !sql(sleepers + " = '" + name + "'").isEmpty();
   }
 
-  boolean isAt(long term) {
+  public boolean isAt(long term) {
     return !sql("select 1 from registrar_lease where term = " + term).isEmpty();
   }
 
-  List<String> sql(String sql) {
+  public List<String> sql(String sql) {
     try {
       return server instanceof MySqlServer mysql
           ? mysql.sql(name, sql)

@@ -7,13 +7,13 @@ import java.net.Socket;
 import org.junit.jupiter.api.Assumptions;
 
 /** Another address of the loopback interface, which stands for another machine. */
-final class SecondLoopback {
+public final class SecondLoopback {
   private static final String ADDRESS = "127.0.0.2";
 
   private SecondLoopback() {}
 
   /** Skips the test on a machine that lacks the address, as a Mac does. */
-  static String address() throws IOException {
+  public static String address() throws IOException {
     try (Socket socket = new Socket()) {
       socket.bind(new InetSocketAddress(ADDRESS, 0));
       return ADDRESS;

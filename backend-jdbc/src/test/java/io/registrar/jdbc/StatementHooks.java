@@ -15,7 +15,7 @@ import org.junit.jupiter.api.function.Executable;
 /**
  * Runs a test's code on a storage's own thread, just before that sends a statement. Thread-safe.
  */
-final class StatementHooks {
+public final class StatementHooks {
   private final Map<Sql, Executable> hooks = new ConcurrentHashMap<>();
   private final Queue<Commit> commits = new ConcurrentLinkedQueue<>();
 
@@ -29,11 +29,11 @@ final class StatementHooks {
   }
 
   /** Replaces the hook for the next use of the statement. A hook may set its successor. */
-  void beforeNext(Sql statement, Executable hook) {
+  public void beforeNext(Sql statement, Executable hook) {
     hooks.put(statement, hook);
   }
 
-  JdbcStorageProvider provider() {
+  public JdbcStorageProvider provider() {
     return new JdbcStorageProvider(
         real -> new DatabaseAddress(hooked(real.dialect()), real.url(), real.shown()));
   }

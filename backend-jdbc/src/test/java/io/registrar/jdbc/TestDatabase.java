@@ -82,7 +82,7 @@ public record TestDatabase(PostgresServer server, String name) {
   }
 
   /** Commits a record; answers {@code version N}, or the name of the failure. */
-  static String outcomeOf(StorageSession session, String id, String value) {
+  public static String outcomeOf(StorageSession session, String id, String value) {
     try {
       return "version " + session.commit(put(id, value), TIMEOUT);
     } catch (StorageException e) {

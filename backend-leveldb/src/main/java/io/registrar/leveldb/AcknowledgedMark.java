@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * updates it, so neither a killed process nor a lost sector leaves half of it. Not thread-safe:
  * only the writer uses it.
  */
-final class AcknowledgedMark implements AutoCloseable {
-  static final String FILE = "ACKNOWLEDGED";
+public final class AcknowledgedMark implements AutoCloseable {
+  public static final String FILE = "ACKNOWLEDGED";
   static final String UNFINISHED = FILE + ".new";
   private static final int SUM_BITS = 16;
   private static final long SUM_MASK = (1L << SUM_BITS) - 1;
@@ -47,7 +47,7 @@ final class AcknowledgedMark implements AutoCloseable {
    * @return empty if the store has none: its creation was never finished
    * @throws DamagedException if the file is corrupt
    */
-  static OptionalLong read(Path directory) throws IOException, DamagedException {
+  public static OptionalLong read(Path directory) throws IOException, DamagedException {
     Path path = directory.resolve(FILE);
     if (!Presence.exists(path)) {
       return OptionalLong.empty();
@@ -68,7 +68,7 @@ final class AcknowledgedMark implements AutoCloseable {
   }
 
   /** Opens or creates the mark, and syncs it with this number. */
-  static AcknowledgedMark create(Path directory, long sequence) throws IOException {
+  public static AcknowledgedMark create(Path directory, long sequence) throws IOException {
     Path path = directory.resolve(FILE);
     ByteBuffer mark = ByteBuffer.allocate(Long.BYTES).putLong(0, seal(sequence));
     if (!Presence.exists(path)) {
@@ -93,7 +93,7 @@ final class AcknowledgedMark implements AutoCloseable {
    *
    * @throws InternalError if the file's page is gone, for example truncated by another program
    */
-  void moveTo(long sequence) {
+  public void moveTo(long sequence) {
     MappedByteBuffer open = file;
     if (open == null) {
       throw new IllegalStateException("the mark was closed");

@@ -1,7 +1,7 @@
 package io.registrar.leveldb;
 
 /** Which build of LevelDB to run. Both read and write the same files. */
-enum EngineChoice {
+public enum EngineChoice {
   /** The Java port, as we have mended it. */
   JAVA,
   /** The native library, which one failed file operation can ruin. */

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * appends, and uses no name twice, so a file's first bytes never change. The native engine fills
  * its files with zeros first, and cannot be watched in this way. Thread-safe.
  */
-final class FirstBytesWatch {
+public final class FirstBytesWatch {
   private static final Logger LOG = LoggerFactory.getLogger(FirstBytesWatch.class);
 
   /** No lock file, because closing it would release the lock. */
@@ -41,7 +41,7 @@ final class FirstBytesWatch {
   private final OpenedDirectory opened;
   private final Map<String, byte[]> seen = new ConcurrentHashMap<>();
 
-  FirstBytesWatch(Path directory, OpenedDirectory opened) {
+  public FirstBytesWatch(Path directory, OpenedDirectory opened) {
     this.directory = directory;
     this.opened = opened;
   }
@@ -51,7 +51,7 @@ final class FirstBytesWatch {
    *
    * @param logIsWritten whether the newest log has had a record since before this call
    */
-  Optional<Path> emptied(BooleanSupplier logIsWritten) {
+  public Optional<Path> emptied(BooleanSupplier logIsWritten) {
     try {
       List<String> names =
           opened.files().names().stream().filter(WATCHED.asMatchPredicate()).toList();

@@ -29,7 +29,7 @@ import org.iq80.leveldb.WriteOptions;
  *
  * <p>Thread-safe, except that only one thread at a time may call {@link #write}.
  */
-final class GuardedDatabase implements AutoCloseable {
+public final class GuardedDatabase implements AutoCloseable {
   private static final WriteOptions SYNCED = new WriteOptions().sync(true);
 
   /** Keys are UTF-8, which has no byte of this value; the range of all keys has an exact size. */
@@ -41,31 +41,31 @@ final class GuardedDatabase implements AutoCloseable {
   private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
   private boolean closed;
 
-  GuardedDatabase(Path directory, DB database) {
+  public GuardedDatabase(Path directory, DB database) {
     this.directory = directory;
     this.database = database;
   }
 
   /** By its package, because the engine's classes have a loader of their own. */
-  boolean isJavaEngine() {
+  public boolean isJavaEngine() {
     return database.getClass().getPackageName().equals(JavaEngineLoader.class.getPackageName());
   }
 
   /** Collects the changes of one write. */
-  interface Changes {
+  public interface Changes {
     void fill(WriteBatch batch);
   }
 
   /** Wraps a failure of either LevelDB build. */
-  static final class EngineException extends Exception {
+  public static final class EngineException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    EngineException(String message, Throwable cause) {
+    public EngineException(String message, Throwable cause) {
       super(message, cause);
     }
 
     /** Whether a file operation or the heap has failed, which says nothing about the files. */
-    boolean isIoError() {
+    public boolean isIoError() {
       return Causes.find(this, IOException.class).isPresent()
           || Causes.find(this, OutOfMemoryError.class).isPresent()
           || String.valueOf(getMessage()).contains("IO error: "); // the native library's words
@@ -89,7 +89,7 @@ final class GuardedDatabase implements AutoCloseable {
    *
    * @throws EngineException if it may or may not have been written
    */
-  void write(Changes changes) throws ClosedException, EngineException {
+  public void write(Changes changes) throws ClosedException, EngineException {
     try (HeldLock held = new HeldLock(closeLock.readLock())) {
       requireOpen();
       try (WriteBatch batch = database.createWriteBatch()) {
@@ -102,7 +102,7 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   /** Bytes in live tables. Excludes logs, and obsolete tables pinned by cursors. */
-  long tableBytes() throws ClosedException, EngineException {
+  public long tableBytes() throws ClosedException, EngineException {
     try (HeldLock held = new HeldLock(closeLock.readLock())) {
       requireOpen();
       return database.getApproximateSizes(ALL_KEYS)[0];
@@ -112,7 +112,7 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   /** A table in which the Java engine has found changed bytes. Empty after a close. */
-  Optional<Path> damagedTable() {
+  public Optional<Path> damagedTable() {
     try (HeldLock held = new HeldLock(closeLock.readLock())) {
       return closed || !isJavaEngine()
           ? Optional.empty()
@@ -122,12 +122,12 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   /** Whether any cursor is open. */
-  boolean hasCursors() {
+  public boolean hasCursors() {
     return !cursors.isEmpty();
   }
 
   /** All entries as they are now, in the order of their keys. */
-  Cursor cursor() throws ClosedException, EngineException {
+  public Cursor cursor() throws ClosedException, EngineException {
     try (HeldLock held = new HeldLock(closeLock.readLock())) {
       requireOpen();
       DBIterator entries =
@@ -172,7 +172,7 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   /** A consistent view of the database, whatever is written meanwhile. One thread reads it. */
-  final class Cursor implements AutoCloseable {
+  public final class Cursor implements AutoCloseable {
     private final DBIterator entries;
     private boolean ended;
 
@@ -181,11 +181,11 @@ final class GuardedDatabase implements AutoCloseable {
     }
 
     /** The next entry; empty at the end and from then on. The caller owns its arrays. */
-    Optional<Map.Entry<byte[], byte[]>> next() throws ClosedException, EngineException {
+    public Optional<Map.Entry<byte[], byte[]>> next() throws ClosedException, EngineException {
       return use(() -> entries.hasNext() ? Optional.of(entries.next()) : Optional.empty());
     }
 
-    boolean hasNext() throws ClosedException, EngineException {
+    public boolean hasNext() throws ClosedException, EngineException {
       return use(entries::hasNext);
     }
 
@@ -204,7 +204,7 @@ final class GuardedDatabase implements AutoCloseable {
       }
     }
 
-    synchronized boolean isClosed() {
+    public synchronized boolean isClosed() {
       return ended;
     }
 

@@ -4,13 +4,13 @@ import io.registrar.leveldb.internal.javaengine.JavaEngineChecksum;
 import java.util.zip.CRC32C;
 
 /** CRC-32C, plain for our own records, and masked as LevelDB stores it in its files. */
-final class LevelDbChecksum {
-  static final int BYTES = 4;
+public final class LevelDbChecksum {
+  public static final int BYTES = 4;
 
   private LevelDbChecksum() {}
 
   /** The checksum of a key and its value. */
-  static int of(byte[] key, byte[] value, int valueLength) {
+  public static int of(byte[] key, byte[] value, int valueLength) {
     CRC32C crc = new CRC32C();
     crc.update(key);
     crc.update(value, 0, valueLength);

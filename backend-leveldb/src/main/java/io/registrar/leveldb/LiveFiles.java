@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * works on both engines: they create a file before the manifest names it, and delete it only after
  * the manifest has dropped it. Thread-safe.
  */
-final class LiveFiles {
+public final class LiveFiles {
   private static final Logger LOG = LoggerFactory.getLogger(LiveFiles.class);
 
   private final Path directory;
@@ -37,13 +37,13 @@ final class LiveFiles {
   private long bytesRead;
   private Optional<Path> lastAnswer = Optional.empty();
 
-  LiveFiles(Path directory, OpenedDirectory opened) {
+  public LiveFiles(Path directory, OpenedDirectory opened) {
     this.directory = directory;
     this.opened = opened;
   }
 
   /** May block on the disk. */
-  synchronized Optional<Path> deleted() {
+  public synchronized Optional<Path> deleted() {
     try {
       lastAnswer = look();
     } catch (IOException | MalformedException e) {

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Renames the files that release 0.1 wrote with the Java port in a locale with non-ASCII digits.
  * After a crash at any step, the next open resumes the renaming.
  */
-final class LocalizedFileNames {
+public final class LocalizedFileNames {
   private static final Logger LOG = LoggerFactory.getLogger(LocalizedFileNames.class);
   private static final Pattern NAME =
       Pattern.compile("(MANIFEST-)?([\\p{Nd}&&\\P{ASCII}]{6,18})(\\.log|\\.sst|\\.dbtmp)?");
@@ -35,7 +35,7 @@ final class LocalizedFileNames {
    *
    * @throws IncompatibleException if a target name already exists
    */
-  static void rename(Path directory) throws IOException, IncompatibleException {
+  public static void rename(Path directory) throws IOException, IncompatibleException {
     Map<Path, Matcher> files = new TreeMap<>();
     for (Path file : StoreFiles.list(directory)) {
       Matcher name = NAME.matcher(nameOf(file));

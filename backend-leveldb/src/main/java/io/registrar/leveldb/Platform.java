@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
  * @param system the value of the system property {@code os.name}
  * @param codePage the name of the charset that is Windows' ANSI code page
  */
-record Platform(String system, String codePage) {
+public record Platform(String system, String codePage) {
   /** A store that cannot be opened is tried again and again. */
   private static final AtomicBoolean WARNED = new AtomicBoolean();
 
-  static Platform ofThisProcess() {
+  public static Platform ofThisProcess() {
     return new Platform(
         System.getProperty("os.name"), System.getProperty("sun.jnu.encoding", "UTF-8"));
   }
@@ -35,7 +35,7 @@ record Platform(String system, String codePage) {
    *
    * @throws IncompatibleException if the store's files lie under a garbled name, or would
    */
-  void admit(Path directory, EngineChoice choice, OptionSpelling spelling)
+  public void admit(Path directory, EngineChoice choice, OptionSpelling spelling)
       throws IncompatibleException {
     if (system.startsWith("Windows")) {
       Path real = real(directory);

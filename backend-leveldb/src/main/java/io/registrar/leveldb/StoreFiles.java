@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** File operations that take no error for an absence, and whose failures name the file. */
-final class StoreFiles {
+public final class StoreFiles {
   private StoreFiles() {}
 
-  interface Change {
+  public interface Change {
     void make() throws IOException;
   }
 
   /** Empty only if the system says that there is no such file. */
-  static Optional<BasicFileAttributes> find(Path file) throws IOException {
+  public static Optional<BasicFileAttributes> find(Path file) throws IOException {
     try {
       return Optional.of(Files.readAttributes(file, BasicFileAttributes.class));
     } catch (NoSuchFileException e) {
@@ -29,7 +29,7 @@ final class StoreFiles {
     }
   }
 
-  static List<Path> list(Path directory) throws IOException {
+  public static List<Path> list(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.toList();
     } catch (UncheckedIOException e) {
@@ -37,7 +37,7 @@ final class StoreFiles {
     }
   }
 
-  static byte[] read(Path file) throws IOException {
+  public static byte[] read(Path file) throws IOException {
     try {
       return Files.readAllBytes(file);
     } catch (IOException e) {
@@ -45,7 +45,7 @@ final class StoreFiles {
     }
   }
 
-  static void change(Path file, Change change) throws IOException {
+  public static void change(Path file, Change change) throws IOException {
     try {
       change.make();
     } catch (IOException e) {

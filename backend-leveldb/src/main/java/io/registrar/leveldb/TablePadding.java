@@ -11,14 +11,14 @@ import java.nio.file.Path;
  * says that the table ends, and so could not read the store. With that many zeros inserted before
  * the footer, both implementations can read it.
  */
-final class TablePadding {
+public final class TablePadding {
   /** The port's overcount: the size of an empty block. */
-  static final int BYTES = 4;
+  public static final int BYTES = 4;
 
   private TablePadding() {}
 
   /** Inserts the zeros. The table is replaced atomically. */
-  static void add(Path table) throws IOException {
+  public static void add(Path table) throws IOException {
     byte[] found = StoreFiles.read(table);
     int footerAt = found.length - TableBlocks.FOOTER;
     ByteBuffer padded = ByteBuffer.allocate(found.length + BYTES);

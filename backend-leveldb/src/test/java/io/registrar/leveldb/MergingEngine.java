@@ -10,11 +10,11 @@ import org.iq80.leveldb.DB;
 import org.jspecify.annotations.Nullable;
 
 /** The native library, which merges tables when it is told to, and not only when it likes to. */
-final class MergingEngine implements Engines.Engine {
+public final class MergingEngine implements Engines.Engine {
   private final Engines.Engine engine;
   private @Nullable DB database;
 
-  MergingEngine() throws StorageException {
+  public MergingEngine() throws StorageException {
     engine = Engines.choose(EngineChoice.NATIVE, OptionSpelling.FLAGS);
   }
 
@@ -30,7 +30,7 @@ final class MergingEngine implements Engines.Engine {
   }
 
   /** Merges all tables, as LevelDB may on its own; returns when it is done. */
-  void mergeAll() {
+  public void mergeAll() {
     requireNonNull(database).compactRange(new byte[] {0}, new byte[] {(byte) 0xff});
   }
 }

@@ -15,13 +15,13 @@ import java.nio.file.Path;
  * Asks Linux whether a file has pages that are not on disk yet. That shows the syncs of a mapped
  * buffer or a file descriptor, which neither a watched disk nor the JDK's events do.
  */
-final class PageCache {
+public final class PageCache {
   private static final Path MAPPINGS = Path.of("/proc/self/smaps");
 
   private PageCache() {}
 
   /** Aborts the test on other systems, and on a file system in memory. */
-  static void assumeVisible(Path directory) throws IOException {
+  public static void assumeVisible(Path directory) throws IOException {
     assumeTrue(Files.isReadable(MAPPINGS), "only Linux shows the state of pages");
     Path probe = Files.write(directory.resolve("probe"), new byte[1]);
     SyncedFiles.sync(probe);
@@ -29,7 +29,7 @@ final class PageCache {
     Files.delete(probe);
   }
 
-  static boolean isDirty(Path file) throws IOException {
+  public static boolean isDirty(Path file) throws IOException {
     String name = file.toRealPath().toString();
     try (FileChannel channel = FileChannel.open(file)) {
       MappedByteBuffer pages = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()).load();

@@ -17,10 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store whose lock file another process has taken is left alone. */
-class TakenLockTest {
+public class TakenLockTest {
   @TempDir private Path work;
 
-  static void takeLock(Path work) throws IOException {
+  public static void takeLock(Path work) throws IOException {
     Path lock = TestStores.files(work).resolve("OWNER");
     Files.deleteIfExists(lock);
     Files.writeString(lock, "process 7");

@@ -20,17 +20,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Stores to try things on, and how tests write and read them. */
-final class TestStores {
-  static final Duration SOON = Duration.ofSeconds(10);
+public final class TestStores {
+  public static final Duration SOON = Duration.ofSeconds(10);
 
   private TestStores() {}
 
   /** Opens the default registry below a work directory, with the default engine. */
-  static Storage open(Path work) throws StorageException {
+  public static Storage open(Path work) throws StorageException {
     return open(work, "registry", "auto");
   }
 
-  static Storage open(Path work, String registry, String engine) throws StorageException {
+  public static Storage open(Path work, String registry, String engine) throws StorageException {
     LevelDbStorageProvider provider = new LevelDbStorageProvider();
     return provider.open(
         StorageSettings.read(
@@ -39,7 +39,7 @@ final class TestStores {
   }
 
   /** Opens the default registry with an engine of the test's own. */
-  static Storage open(Path work, Engines.Engine engine) throws StorageException {
+  public static Storage open(Path work, Engines.Engine engine) throws StorageException {
     RootDirectory root = root(work);
     return LevelDbStorage.open(root, StoreDirectory.prepare(root, RegistryName.DEFAULT), engine);
   }
@@ -51,25 +51,25 @@ final class TestStores {
   }
 
   /** Where the default registry's files are. */
-  static Path files(Path work) {
+  public static Path files(Path work) {
     return work.resolve("registry.leveldb").resolve("registry.db");
   }
 
   /** A session that may commit at once. */
-  static StorageSession acquire(Storage storage) throws StorageException {
+  public static StorageSession acquire(Storage storage) throws StorageException {
     StorageSession session = storage.acquire("test", Floor.NONE, SOON);
     session.snapshot().close();
     return session;
   }
 
-  static Batch put(String id, String value) {
+  public static Batch put(String id, String value) {
     return Batch.of(Header.of(id.getBytes(StandardCharsets.UTF_8)))
         .put(new RecordKey("agent", id), value.getBytes(StandardCharsets.UTF_8))
         .build();
   }
 
   /** All records by id, read to the end. */
-  static Map<String, String> drain(Snapshot snapshot) throws StorageException {
+  public static Map<String, String> drain(Snapshot snapshot) throws StorageException {
     Map<String, String> all = new TreeMap<>();
     for (Optional<StoredRecord> r = snapshot.next(); r.isPresent(); r = snapshot.next()) {
       all.put(r.get().key().id(), new String(r.get().value(), StandardCharsets.UTF_8));
@@ -78,7 +78,7 @@ final class TestStores {
   }
 
   /** All records of a store, which is opened for it. */
-  static Map<String, String> contents(Path work) throws StorageException {
+  public static Map<String, String> contents(Path work) throws StorageException {
     try (Storage storage = open(work);
         Snapshot snapshot = storage.read(SOON)) {
       return drain(snapshot);
@@ -90,7 +90,7 @@ final class TestStores {
    *
    * @return what it holds
    */
-  static Map<String, String> smallStore(Path work) throws StorageException {
+  public static Map<String, String> smallStore(Path work) throws StorageException {
     for (String round : List.of("first", "second")) {
       try (Storage storage = open(work);
           StorageSession session = acquire(storage)) {

@@ -26,12 +26,12 @@ public enum Access {
     list = List.of(entries);
   }
 
-  List<ACL> list() {
+  public List<ACL> list() {
     return list;
   }
 
   /** How many bytes the list takes in the request that creates a node. */
-  int wireBytes() {
+  public int wireBytes() {
     int bytes = Integer.BYTES;
     for (ACL entry : list) {
       bytes +=

@@ -11,7 +11,7 @@ import org.apache.zookeeper.Op;
  * on an oversized request, which looks like a network fault. So the probe reads a nonexistent node
  * with a request of that size, and sends small requests in between to verify the network.
  */
-final class BufferProbe {
+public final class BufferProbe {
   /** A server may fail during a probe by coincidence, but not this many times in a row. */
   private static final int ATTEMPTS = 3;
 
@@ -20,7 +20,7 @@ final class BufferProbe {
 
   private final EnsembleClient ensemble;
 
-  BufferProbe(EnsembleClient ensemble) {
+  public BufferProbe(EnsembleClient ensemble) {
     this.ensemble = ensemble;
   }
 
@@ -30,7 +30,7 @@ final class BufferProbe {
    * @throws IncompatibleException if the servers drop the connection
    * @throws NoAnswerException if the time ran out
    */
-  void requires(int bytes, Deadline deadline) throws StorageException, NoAnswerException {
+  public void requires(int bytes, Deadline deadline) throws StorageException, NoAnswerException {
     if (!accepts(bytes, deadline)) {
       throw new IncompatibleException(
           "the ZooKeeper servers of "

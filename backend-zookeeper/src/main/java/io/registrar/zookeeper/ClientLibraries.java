@@ -6,14 +6,14 @@ import io.registrar.spi.StorageException;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 
 /** Says at the start that the host's Curator or ZooKeeper client is too old. */
-final class ClientLibraries {
+public final class ClientLibraries {
   private ClientLibraries() {}
 
-  interface Opening {
+  public interface Opening {
     Storage open() throws StorageException;
   }
 
-  static Storage explaining(Opening opening) throws StorageException {
+  public static Storage explaining(Opening opening) throws StorageException {
     try {
       return opening.open();
     } catch (LinkageError e) {
@@ -22,7 +22,7 @@ final class ClientLibraries {
   }
 
   /** Only a winner calls this method, so a standby would seem well until it is needed. */
-  static void requireElection() {
+  public static void requireElection() {
     try {
       var unused = LeaderLatch.class.getMethod("getLastPathIsLeader");
     } catch (NoSuchMethodException e) {

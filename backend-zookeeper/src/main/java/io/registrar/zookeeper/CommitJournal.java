@@ -13,14 +13,14 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 
 /** Reads the journal: which nodes the latest commits touched. */
-final class CommitJournal {
+public final class CommitJournal {
   /** Keeps a response reasonably small even if every entry has the maximum size. */
   private static final int SLOTS_PER_REQUEST = 32;
 
   private final EnsembleClient ensemble;
   private final Layout layout;
 
-  CommitJournal(EnsembleClient ensemble, Layout layout) {
+  public CommitJournal(EnsembleClient ensemble, Layout layout) {
     this.ensemble = ensemble;
     this.layout = layout;
   }
@@ -55,7 +55,7 @@ final class CommitJournal {
    *
    * @throws NoAnswerException if the journal does not reach back to it
    */
-  long author(long version, FenceAndHead until, Deadline deadline)
+  public long author(long version, FenceAndHead until, Deadline deadline)
       throws StorageException, NoAnswerException {
     String slot = layout.journalSlot(JournalEntry.slot(version));
     ReadPipeline pipeline =

@@ -16,7 +16,7 @@ import org.apache.zookeeper.client.ConnectStringParser;
  * Finds out why a client has no connection. ZooKeeper's client only logs that, once for each of its
  * attempts. Thread-safe.
  */
-final class ConnectionProbe {
+public final class ConnectionProbe {
   private static final Duration PERIOD = Duration.ofSeconds(5);
   private static final int CONNECT_MILLIS = 1_000;
 
@@ -29,12 +29,12 @@ final class ConnectionProbe {
   @GuardedBy("this")
   private boolean probing;
 
-  ConnectionProbe(ZooKeeperUrl address) {
+  public ConnectionProbe(ZooKeeperUrl address) {
     this.address = address;
   }
 
   /** What the last probe has found, to end a sentence with; may be empty. Does not block. */
-  synchronized String cause() {
+  public synchronized String cause() {
     if (!probing && next.hasPassed()) {
       probing = true;
       Daemons.start("registrar-zookeeper-probe", this::probe);

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param clientConfig a file of ZooKeeper's own client settings, such as for TLS
  * @param spelling how messages name an option
  */
-record ConnectionSettings(
+public record ConnectionSettings(
     ZooKeeperUrl address,
     Optional<DigestCredentials> credentials,
     Access access,
@@ -24,7 +24,7 @@ record ConnectionSettings(
     OptionSpelling spelling) {
 
   /** A copy with another session timeout. */
-  ConnectionSettings withSessionTimeout(Duration other) {
+  public ConnectionSettings withSessionTimeout(Duration other) {
     return new ConnectionSettings(address, credentials, access, other, clientConfig, spelling);
   }
 

@@ -10,7 +10,7 @@ import org.apache.curator.framework.state.ConnectionStateListener;
  * Whether a client is connected. Curator's own {@code blockUntilConnected} measures by the wall
  * clock, so it outlasts its timeout by as much as that clock is set back. Thread-safe.
  */
-final class Connectivity implements ConnectionStateListener {
+public final class Connectivity implements ConnectionStateListener {
   /** Open while there is a connection. A wait on a monitor would pin a virtual thread. */
   private volatile CountDownLatch connected = new CountDownLatch(1);
 
@@ -24,7 +24,7 @@ final class Connectivity implements ConnectionStateListener {
   }
 
   /** Waits at most this long, and returns whether there is a connection. */
-  boolean await(long time, TimeUnit unit) throws InterruptedException {
+  public boolean await(long time, TimeUnit unit) throws InterruptedException {
     return connected.await(time, unit);
   }
 }

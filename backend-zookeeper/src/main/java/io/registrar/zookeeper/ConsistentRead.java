@@ -16,15 +16,15 @@ import org.slf4j.LoggerFactory;
  * faster than they change. After a short one, {@link SingleVersionRead} makes exactly one version
  * of the result, which is then recent enough for a feed to continue it. Used by one thread.
  */
-final class ConsistentRead {
+public final class ConsistentRead {
   private static final Logger LOG = LoggerFactory.getLogger(ConsistentRead.class);
 
   /** A pass beside so few commits leaves most of the journal to the catch-up and the feed. */
   private static final int FEW_COMMITS = JournalEntry.SLOTS / 16;
 
   /** What was read: a position, and what each node that was read holds at its version. */
-  record Image(FenceAndHead at, Map<NodeName, Optional<StoredRecord>> nodes) {
-    List<StoredRecord> records() {
+  public record Image(FenceAndHead at, Map<NodeName, Optional<StoredRecord>> nodes) {
+    public List<StoredRecord> records() {
       return nodes.values().stream().flatMap(Optional::stream).toList();
     }
   }
@@ -34,7 +34,7 @@ final class ConsistentRead {
   private final HeadReader nodes;
   private final RecordWatcher watcher;
 
-  ConsistentRead(EnsembleClient ensemble, Layout layout, HeadReader nodes, RecordWatcher watcher) {
+  public ConsistentRead(EnsembleClient ensemble, Layout layout, HeadReader nodes, RecordWatcher watcher) {
     this.ensemble = ensemble;
     this.layout = layout;
     this.nodes = nodes;
@@ -42,7 +42,7 @@ final class ConsistentRead {
   }
 
   /** An image no older than any commit that was acknowledged before the call. */
-  Image take(Deadline deadline) throws StorageException, NoAnswerException {
+  public Image take(Deadline deadline) throws StorageException, NoAnswerException {
     while (true) {
       try (RecordWatcher.Changes changes = watcher.begin(deadline)) {
         Optional<Image> image = attempt(changes, deadline);

@@ -16,7 +16,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 
 /** Sets up Curator for a connection. */
-final class CuratorClient {
+public final class CuratorClient {
   /**
    * The largest response accepted. It only limits listings, because data reads are split well below
    * it. Nothing is allocated until a response of that size arrives.
@@ -72,7 +72,7 @@ final class CuratorClient {
 
   // The overload for a Path only calls the one for a File, and clients before 3.9.5 lack it.
   @SuppressWarnings("deprecation")
-  static ZKClientConfig clientConfig(ConnectionSettings connection, int maxRequestBytes) {
+  public static ZKClientConfig clientConfig(ConnectionSettings connection, int maxRequestBytes) {
     ZKClientConfig config = new ZKClientConfig();
     connection
         .clientConfig()

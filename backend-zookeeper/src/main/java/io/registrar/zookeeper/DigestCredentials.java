@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * @param user the user's name, without a colon
  * @param password the secret
  */
-record DigestCredentials(String user, String password) {
+public record DigestCredentials(String user, String password) {
   /** The scheme's name in ZooKeeper. */
   static final String SCHEME = "digest";
 
@@ -39,7 +39,7 @@ record DigestCredentials(String user, String password) {
    *
    * @throws IllegalArgumentException if it cannot be read or is not of that form
    */
-  static DigestCredentials read(Path file) {
+  public static DigestCredentials read(Path file) {
     try {
       if (Files.size(file) > MAX_FILE_BYTES) {
         throw new IllegalArgumentException(

@@ -14,35 +14,35 @@ import org.apache.zookeeper.Op;
  * @param zxid the latest transaction that wrote either node; it only grows. Anything that the same
  *     request read before them is as of that transaction or a later one
  */
-record FenceAndHead(
+public record FenceAndHead(
     FenceNode fence, int fenceZnodeVersion, HeadNode head, int headZnodeVersion, long zxid) {
   /** This session's epoch. */
-  long epoch() {
+  public long epoch() {
     return fence.epoch();
   }
 
-  long version() {
+  public long version() {
     return head.version();
   }
 
   /** The older of two. */
-  FenceAndHead orEarlier(FenceAndHead other) {
+  public FenceAndHead orEarlier(FenceAndHead other) {
     return other.zxid < zxid ? other : this;
   }
 
   /** The newer of two. */
-  FenceAndHead orLater(FenceAndHead other) {
+  public FenceAndHead orLater(FenceAndHead other) {
     return other.zxid > zxid ? other : this;
   }
 
   /** Checks that succeed only while the fence and head are unchanged. */
-  List<Op> checks(Layout layout) {
+  public List<Op> checks(Layout layout) {
     return List.of(
         Op.check(layout.fence(), fenceZnodeVersion), Op.check(layout.head(), headZnodeVersion));
   }
 
   /** The operations that write the fence if it is unchanged. */
-  List<Op> replaceFence(Layout layout, FenceNode next) {
+  public List<Op> replaceFence(Layout layout, FenceNode next) {
     return replace(layout.fence(), next.encode(), fenceZnodeVersion);
   }
 
@@ -51,7 +51,7 @@ record FenceAndHead(
    * acquire rewrites the fence node, so the check fails the whole {@code multi} of an earlier
    * session, records included (rule 2.1).
    */
-  List<Op> replaceHead(Layout layout, HeadNode next) {
+  public List<Op> replaceHead(Layout layout, HeadNode next) {
     List<Op> request = new ArrayList<>();
     request.add(Op.check(layout.fence(), fenceZnodeVersion));
     request.addAll(replace(layout.head(), next.encode(), headZnodeVersion));
@@ -59,7 +59,7 @@ record FenceAndHead(
   }
 
   /** The position after the head was written under this fence. */
-  FenceAndHead withHead(HeadNode next, int count, long at) {
+  public FenceAndHead withHead(HeadNode next, int count, long at) {
     return new FenceAndHead(fence, fenceZnodeVersion, next, count, at);
   }
 

@@ -16,18 +16,18 @@ import java.util.regex.Pattern;
  * @param session a random value by which the takeover recognises its own write
  * @param owner a human-readable label of the new holder
  */
-record FenceNode(long epoch, long session, String owner) {
-  static final FenceNode OF_NEW_REGISTRY = new FenceNode(0, 0, "nobody");
+public record FenceNode(long epoch, long session, String owner) {
+  public static final FenceNode OF_NEW_REGISTRY = new FenceNode(0, 0, "nobody");
 
   /** Release 0.1 wrote the epoch in the default locale's digits. */
   private static final Pattern LINE =
       Pattern.compile("epoch=(\\p{Nd}{1,19}) session=([0-9a-f]{16}) owner=([^\\n]*)\\n");
 
-  FenceNode {
+  public FenceNode {
     owner = printable(owner);
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     return NodeChecksum.sealed(
         String.format(Locale.ROOT, "epoch=%d session=%016x owner=%s\n", epoch, session, owner),
         new byte[0]);
@@ -38,7 +38,7 @@ record FenceNode(long epoch, long session, String owner) {
    *
    * @throws DamagedException if it is corrupt
    */
-  static FenceNode decode(String path, byte[] data) throws DamagedException {
+  public static FenceNode decode(String path, byte[] data) throws DamagedException {
     NodeChecksum.require(path, data, DamageAdvice::backup);
     Matcher line = LINE.matcher(NodeChecksum.text(data, data.length, StandardCharsets.UTF_8));
     if (!line.matches()) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * commit until the snapshot is finished. Every response includes the head, which reveals a later
  * takeover.
  */
-final class FencedSnapshot extends AbstractSnapshot {
+public final class FencedSnapshot extends AbstractSnapshot {
   private final CallGate calls;
   private final Layout layout;
   private final ZooKeeperFailures failures;
@@ -34,7 +34,7 @@ final class FencedSnapshot extends AbstractSnapshot {
   private volatile boolean ended;
   private volatile boolean exhausted;
 
-  FencedSnapshot(
+  public FencedSnapshot(
       CallGate calls,
       EnsembleClient ensemble,
       Layout layout,
@@ -53,7 +53,7 @@ final class FencedSnapshot extends AbstractSnapshot {
   }
 
   /** Lists all nodes. If the session is fenced already, the first use reports that. */
-  RecordFetch list(Deadline deadline) throws StorageException, NoAnswerException {
+  public RecordFetch list(Deadline deadline) throws StorageException, NoAnswerException {
     NodeListing listing = known.list(ensemble, layout.buckets(), fence, deadline);
     listedAt = listing.position();
     exhausted = listedAt.zxid() == fence.zxid() && listing.records().isEmpty();

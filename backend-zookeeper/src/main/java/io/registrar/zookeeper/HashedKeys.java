@@ -14,7 +14,7 @@ import java.util.UUID;
  * The keys behind hashed node names. The journal has only names, so the key of a deleted node must
  * be remembered from an earlier read. A feed changes only its own copy.
  */
-final class HashedKeys {
+public final class HashedKeys {
   /** A batch needs a key, but commits may leave no record changed. No record has this one. */
   private static final RecordKey ABSENT = new RecordKey("none", UUID.randomUUID().toString());
 
@@ -22,10 +22,10 @@ final class HashedKeys {
   private long version;
   private boolean complete;
 
-  HashedKeys() {}
+  public HashedKeys() {}
 
   /** The keys of a read of all records. */
-  HashedKeys(ConsistentRead.Image all) {
+  public HashedKeys(ConsistentRead.Image all) {
     version = all.at().version();
     all.nodes().forEach((name, found) -> found.ifPresent(record -> remember(name, record)));
   }

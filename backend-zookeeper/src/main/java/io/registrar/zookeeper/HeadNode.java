@@ -17,15 +17,15 @@ import java.util.regex.Pattern;
  * @param epoch of the session that committed it
  * @param header of the latest commit
  */
-record HeadNode(long version, long epoch, Header header) {
+public record HeadNode(long version, long epoch, Header header) {
   /** The longest first line, in bytes. */
-  static final int MAX_LINE_BYTES = 64;
+  public static final int MAX_LINE_BYTES = 64;
 
-  static final HeadNode OF_NEW_REGISTRY = new HeadNode(0, 0, Header.EMPTY);
+  public static final HeadNode OF_NEW_REGISTRY = new HeadNode(0, 0, Header.EMPTY);
 
   private static final Pattern LINE = Pattern.compile("version=(\\d{1,19}) epoch=(\\d{1,19})");
 
-  byte[] encode() {
+  public byte[] encode() {
     return NodeChecksum.sealed("version=" + version + " epoch=" + epoch + "\n", header.bytes());
   }
 
@@ -34,7 +34,7 @@ record HeadNode(long version, long epoch, Header header) {
    *
    * @throws DamagedException if it is corrupt
    */
-  static HeadNode decode(String path, byte[] data) throws DamagedException {
+  public static HeadNode decode(String path, byte[] data) throws DamagedException {
     NodeChecksum.require(path, data, DamageAdvice::backup);
     int end = NodeChecksum.LENGTH;
     while (end < data.length && data[end] != '\n') {

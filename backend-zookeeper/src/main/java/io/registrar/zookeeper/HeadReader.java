@@ -10,7 +10,7 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.data.Stat;
 
 /** Reads the fence and head nodes, and checks with the quorum that they are current. */
-final class HeadReader {
+public final class HeadReader {
   /** How many operations {@link #reads} has. */
   static final int READS = 2;
 
@@ -18,7 +18,7 @@ final class HeadReader {
   private final Layout layout;
   private final ZooKeeperFailures failures;
 
-  HeadReader(EnsembleClient ensemble, Layout layout) {
+  public HeadReader(EnsembleClient ensemble, Layout layout) {
     this.ensemble = ensemble;
     this.layout = layout;
     this.failures = new ZooKeeperFailures(ensemble);
@@ -30,7 +30,7 @@ final class HeadReader {
   }
 
   /** Decodes the position from a response, starting at an index. */
-  FenceAndHead in(MultiResponse multiResponse, int index) throws StorageException {
+  public FenceAndHead in(MultiResponse multiResponse, int index) throws StorageException {
     OpResult.GetDataResult fence = required(multiResponse, index, layout.fence());
     OpResult.GetDataResult head = required(multiResponse, index + 1, layout.head());
     return new FenceAndHead(
@@ -52,7 +52,7 @@ final class HeadReader {
   }
 
   /** The position as the connected server has it, which may lag behind. */
-  FenceAndHead readLocal(Deadline deadline) throws StorageException, NoAnswerException {
+  public FenceAndHead readLocal(Deadline deadline) throws StorageException, NoAnswerException {
     return in(ensemble.callWithRetries(reads(), deadline), 0);
   }
 
@@ -60,7 +60,7 @@ final class HeadReader {
    * A position that was current at some moment during the call, as confirmed by a quorum.
    * Terminates even under continuous commits.
    */
-  FenceAndHead latest(Deadline deadline) throws StorageException, NoAnswerException {
+  public FenceAndHead latest(Deadline deadline) throws StorageException, NoAnswerException {
     while (true) {
       FenceAndHead seen = readLocal(deadline);
       List<Op> checks = seen.checks(layout);
@@ -81,12 +81,12 @@ final class HeadReader {
   }
 
   /** Makes the connected server catch up with every write that was acknowledged before. */
-  void catchUp(Deadline deadline) throws StorageException, NoAnswerException {
+  public void catchUp(Deadline deadline) throws StorageException, NoAnswerException {
     holds(List.of(Op.check(layout.fence(), -1)), deadline);
   }
 
   /** Whether some conditions held at some moment during the call, in the order of all writes. */
-  boolean holds(List<Op> checks, Deadline deadline) throws StorageException, NoAnswerException {
+  public boolean holds(List<Op> checks, Deadline deadline) throws StorageException, NoAnswerException {
     return succeeded(checks, ensemble.callWithRetries(checks, deadline)).isPresent();
   }
 
@@ -95,14 +95,14 @@ final class HeadReader {
    *
    * @return the stat of the node that the last operation wrote; empty if a condition did not hold
    */
-  Optional<Stat> write(List<Op> request, Deadline deadline)
+  public Optional<Stat> write(List<Op> request, Deadline deadline)
       throws StorageException, NoAnswerException {
     return succeeded(request, ensemble.call(request, deadline))
         .map(multiResponse -> stat(multiResponse, request.size() - 1));
   }
 
   /** The stat of the node that an operation wrote. */
-  static Stat stat(MultiResponse multiResponse, int index) {
+  public static Stat stat(MultiResponse multiResponse, int index) {
     return ((OpResult.SetDataResult) multiResponse.results().get(index)).getStat();
   }
 

@@ -8,8 +8,8 @@ import org.apache.zookeeper.Watcher;
  * Advances when the head is written or the connection changes. All feeds of a storage share it, so
  * they hold one ZooKeeper watch at most.
  */
-final class HeadWatcher extends Phaser implements Watcher {
-  HeadWatcher() {
+public final class HeadWatcher extends Phaser implements Watcher {
+  public HeadWatcher() {
     super(1);
   }
 

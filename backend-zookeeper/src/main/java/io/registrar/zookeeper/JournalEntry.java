@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
  * @param epoch the committing session's
  * @param names of the nodes that it wrote and deleted; empty if they were too many to keep
  */
-record JournalEntry(long version, long previous, long epoch, Optional<List<NodeName>> names) {
-  static final int SLOTS = 1024;
+public record JournalEntry(long version, long previous, long epoch, Optional<List<NodeName>> names) {
+  public static final int SLOTS = 1024;
 
   /** What every request reserves for its entry, in bytes. */
-  static final int RESERVED_BYTES = 16 << 10;
+  public static final int RESERVED_BYTES = 16 << 10;
 
   /**
    * The longest entry, in bytes: over 1,200 names of any length. It may exceed the reservation,
@@ -37,7 +37,7 @@ record JournalEntry(long version, long previous, long epoch, Optional<List<NodeN
           "version=(\\d{1,19}) after=(\\d{1,19}) epoch=(\\d{1,19}) names=(\\d{1,5}|many)");
 
   /** The entry of a commit, without the names if there are too many. */
-  static JournalEntry of(long version, long previous, long epoch, List<NodeName> touched) {
+  public static JournalEntry of(long version, long previous, long epoch, List<NodeName> touched) {
     int bytes = MAX_LINE_BYTES;
     for (NodeName name : touched) {
       bytes += name.toString().length() + 1;
@@ -49,11 +49,11 @@ record JournalEntry(long version, long previous, long epoch, Optional<List<NodeN
         bytes <= MAX_BYTES ? Optional.of(List.copyOf(touched)) : Optional.empty());
   }
 
-  static int slot(long version) {
+  public static int slot(long version) {
     return (int) (version % SLOTS);
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     StringBuilder text = new StringBuilder(" ".repeat(NodeChecksum.LENGTH));
     text.append("version=").append(version).append(" after=").append(previous);
     text.append(" epoch=").append(epoch).append(" names=");
@@ -67,7 +67,7 @@ record JournalEntry(long version, long previous, long epoch, Optional<List<NodeN
    *
    * @throws DamagedException if it is corrupt
    */
-  static JournalEntry decode(String path, byte[] data) throws DamagedException {
+  public static JournalEntry decode(String path, byte[] data) throws DamagedException {
     NodeChecksum.require(path, data, JournalEntry::advice);
     String[] lines = NodeChecksum.text(data, data.length, StandardCharsets.US_ASCII).split("\n");
     Matcher line = LINE.matcher(lines[0]);

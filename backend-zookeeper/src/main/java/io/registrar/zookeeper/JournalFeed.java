@@ -23,7 +23,7 @@ import org.apache.zookeeper.Op;
  * Reads what the journal names whenever the head changes. A thread fetches each event, so that a
  * read outlasts a short timeout of {@link #next}, and closing does not wait for the ensemble.
  */
-final class JournalFeed implements ChangeFeed {
+public final class JournalFeed implements ChangeFeed {
   private static final Duration CLOSE_CHECK = Duration.ofMillis(100);
   private static final long POLL_MILLIS = 2_000;
 
@@ -42,7 +42,7 @@ final class JournalFeed implements ChangeFeed {
   /** The journal slot of the version was written no later than this, unless history changed. */
   private long zxid = Long.MAX_VALUE;
 
-  JournalFeed(
+  public JournalFeed(
       CallGate calls,
       EnsembleClient ensemble,
       Layout layout,

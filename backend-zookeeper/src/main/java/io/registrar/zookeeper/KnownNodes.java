@@ -28,7 +28,7 @@ import org.apache.zookeeper.data.ACL;
  * <p>A bucket is listed when it is first needed. Only this session changes the nodes, so a listing
  * stays true; after another takeover, the fence fails its commits anyway.
  */
-final class KnownNodes {
+public final class KnownNodes {
   private final Layout layout;
   private final List<ACL> access;
   private final Mutex lock = new Mutex();
@@ -42,7 +42,7 @@ final class KnownNodes {
   @GuardedBy("lock")
   private final Set<String> listed = new HashSet<>();
 
-  KnownNodes(Layout layout, Access access) {
+  public KnownNodes(Layout layout, Access access) {
     this.layout = layout;
     this.access = access.list();
   }
@@ -69,7 +69,7 @@ final class KnownNodes {
     }
   }
 
-  NodeListing list(
+  public NodeListing list(
       EnsembleClient ensemble, List<String> buckets, FenceAndHead at, Deadline deadline)
       throws StorageException, NoAnswerException {
     lock.lock();

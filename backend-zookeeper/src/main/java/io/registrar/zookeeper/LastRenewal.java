@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * node holds it as {@code MILLISECONDS UUID}: the leader's session timeout, and an id of its lease.
  * Any other value means that there is no lease to wait for. Thread-safe.
  */
-final class LastRenewal {
+public final class LastRenewal {
   private static final Logger LOG = LoggerFactory.getLogger(LastRenewal.class);
   private static final Pattern VALUE = Pattern.compile("([0-9]{1,9}) [-0-9a-f]{36}");
 
@@ -36,13 +36,13 @@ final class LastRenewal {
   @GuardedBy("this")
   private Deadline over = Deadline.after(Duration.ZERO);
 
-  LastRenewal(EnsembleClient ensemble, String election) {
+  public LastRenewal(EnsembleClient ensemble, String election) {
     this.ensemble = ensemble;
     this.election = election;
   }
 
   /** The value that each renewal of a new lease writes. */
-  static String newValue(Duration timeout) {
+  public static String newValue(Duration timeout) {
     return timeout.toMillis() + " " + UUID.randomUUID();
   }
 
@@ -56,7 +56,7 @@ final class LastRenewal {
   }
 
   /** Reads the value, and returns when its lease has surely ended. */
-  Deadline read(Deadline deadline) throws NoAnswerException {
+  public Deadline read(Deadline deadline) throws NoAnswerException {
     MultiResponse read =
         EnsembleClient.await(ensemble.send(List.of(Op.getData(election))), deadline);
     Deadline end =

@@ -24,7 +24,7 @@ import org.apache.zookeeper.OpResult;
  * A leader gives up as soon as its connection is lost, and at the latest when its {@link
  * SessionLease} runs out.
  */
-final class LatchElection implements Election {
+public final class LatchElection implements Election {
   private final CallGate calls;
   private final EnsembleClient ensemble;
   private final Layout layout;
@@ -34,7 +34,7 @@ final class LatchElection implements Election {
 
   private volatile boolean permissionChecked;
 
-  LatchElection(CallGate calls, EnsembleClient ensemble, Layout layout) {
+  public LatchElection(CallGate calls, EnsembleClient ensemble, Layout layout) {
     this.calls = calls;
     this.ensemble = ensemble;
     this.layout = layout;
@@ -210,7 +210,7 @@ final class LatchElection implements Election {
   }
 
   /** Ends all candidacies and leaderships. */
-  void close() {
+  public void close() {
     candidacies.running().forEach(LatchLeadership::resign);
   }
 

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One candidacy. It ends permanently once it loses leadership. */
-final class LatchLeadership implements Leadership {
+public final class LatchLeadership implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(LatchLeadership.class);
 
   private final EnsembleClient ensemble;
@@ -30,7 +30,7 @@ final class LatchLeadership implements Leadership {
   @GuardedBy("this")
   private Optional<LeaderNode> node = Optional.empty();
 
-  LatchLeadership(
+  public LatchLeadership(
       EnsembleClient ensemble,
       String path,
       String id,
@@ -57,7 +57,7 @@ final class LatchLeadership implements Leadership {
   }
 
   /** Creates the candidate's node. */
-  void start() throws UnavailableException {
+  public void start() throws UnavailableException {
     last.refresh();
     try {
       started.set(true);
@@ -70,7 +70,7 @@ final class LatchLeadership implements Leadership {
   }
 
   /** Waits until this candidate leads; false if the time ran out, or the wait was interrupted. */
-  boolean awaitElection(Deadline deadline) {
+  public boolean awaitElection(Deadline deadline) {
     try {
       while (!latch.await(
           Math.max(1, deadline.atMost(clock.pause()).leftNanos()), TimeUnit.NANOSECONDS)) {
@@ -122,7 +122,7 @@ final class LatchLeadership implements Leadership {
     return clock.whyLost();
   }
 
-  boolean hasEnded() {
+  public boolean hasEnded() {
     return clock.hasEnded();
   }
 

@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
  * The paths of one registry's nodes, below {@code <path>/<registry>}: {@code fence}, {@code head},
  * {@code journal/<slot>}, {@code records/<bucket>/<name>} and {@code election}. Immutable.
  */
-record Layout(String root) {
+public record Layout(String root) {
   /**
    * How many buckets the records are spread over: a million records still list within a default
    * message, and every read lists them all.
    */
-  static final int BUCKETS = 64;
+  public static final int BUCKETS = 64;
 
   private static final List<String> BUCKET_NAMES =
       IntStream.range(0, BUCKETS).mapToObj(Layout::bucket).toList();
@@ -24,12 +24,12 @@ record Layout(String root) {
   private static final int HASH_CHARS = 12;
 
   /** What the root's data begins with. */
-  static final String FORMAT = "registrar registry, format ";
+  public static final String FORMAT = "registrar registry, format ";
 
   /** The maximum length of a record's path below the root, in characters. */
-  static final int LONGEST_RECORD_PATH = "/records/00/".length() + NodeName.MAX_LENGTH;
+  public static final int LONGEST_RECORD_PATH = "/records/00/".length() + NodeName.MAX_LENGTH;
 
-  static Layout of(String path, RegistryName registry) {
+  public static Layout of(String path, RegistryName registry) {
     return new Layout((path.equals("/") ? "" : path) + "/" + nodeOf(registry));
   }
 
@@ -41,28 +41,28 @@ record Layout(String root) {
         : name.substring(0, LONGEST_NAME - HASH_CHARS - 1) + "#" + TextHash.of(name, HASH_CHARS);
   }
 
-  String fence() {
+  public String fence() {
     return root + "/fence";
   }
 
-  String head() {
+  public String head() {
     return root + "/head";
   }
 
-  String journal() {
+  public String journal() {
     return root + "/journal";
   }
 
   /** The node that holds the journal entry of a version. */
-  String journalSlot(int slot) {
+  public String journalSlot(int slot) {
     return root + "/journal/" + slot;
   }
 
-  String records() {
+  public String records() {
     return root + "/records";
   }
 
-  List<String> buckets() {
+  public List<String> buckets() {
     String records = records() + "/";
     return BUCKET_NAMES.stream().map(records::concat).toList();
   }
@@ -72,20 +72,20 @@ record Layout(String root) {
     return HexFormat.of().toHexDigits((byte) (hash % BUCKETS));
   }
 
-  String record(NodeName name) {
+  public String record(NodeName name) {
     return bucketOf(name) + "/" + name;
   }
 
-  String bucketOf(NodeName name) {
+  public String bucketOf(NodeName name) {
     return records() + "/" + name.bucket();
   }
 
-  String election() {
+  public String election() {
     return root + "/election";
   }
 
   /** The nodes above the root, from the top. */
-  List<String> ancestors() {
+  public List<String> ancestors() {
     List<String> above = new ArrayList<>();
     for (int at = root.indexOf('/', 1); at > 0; at = root.indexOf('/', at + 1)) {
       above.add(root.substring(0, at));

@@ -18,12 +18,12 @@ import org.apache.jute.BinaryInputArchive;
  * @param limits the resulting batch and value limits
  * @param usual the largest batch whose request every server accepts by default
  */
-record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
+public record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
   /** ZooKeeper's default for {@code jute.maxbuffer}, in bytes. */
-  static final int DEFAULT_BYTES = 0xfffff;
+  public static final int DEFAULT_BYTES = 0xfffff;
 
   /** The largest configurable buffer: larger values would not fit a size class. */
-  static final int MAX_BYTES = 64 << 20;
+  public static final int MAX_BYTES = 64 << 20;
 
   /** The request bytes budgeted per key when deriving the key limit. */
   private static final int BYTES_PER_KEY = DEFAULT_BYTES / Limits.LEAST_BATCH_KEYS;
@@ -39,7 +39,7 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
    * @throws IncompatibleException if the contract's minimum batch does not fit; the message says
    *     what does
    */
-  static MessageBudget of(int maxRequestBytes, String root, Access access, OptionSpelling spelling)
+  public static MessageBudget of(int maxRequestBytes, String root, Access access, OptionSpelling spelling)
       throws IncompatibleException {
     int keys = Math.max(Limits.LEAST_BATCH_KEYS, maxRequestBytes / BYTES_PER_KEY);
     long batch = batchBytes(maxRequestBytes, keys, root, access);

@@ -13,12 +13,12 @@ import org.apache.zookeeper.OpResult;
  * @param session the ZooKeeper session. Reads within a session are monotonic, because a client does
  *     not use a server that is behind what it has seen
  */
-record MultiResponse(List<OpResult> results, long session) {
+public record MultiResponse(List<OpResult> results, long session) {
   /** The operation that made a request fail. */
-  record Failure(int index, Code code) {}
+  public record Failure(int index, Code code) {}
 
   /** The first operation that failed for a reason of its own. */
-  Optional<Failure> failure() {
+  public Optional<Failure> failure() {
     for (int i = 0; i < results.size(); i++) {
       Optional<Code> code = error(i);
       if (code.isPresent() && code.get() != Code.RUNTIMEINCONSISTENCY) {
@@ -29,7 +29,7 @@ record MultiResponse(List<OpResult> results, long session) {
   }
 
   /** How the operation at an index failed; empty if it did not. */
-  Optional<Code> error(int index) {
+  public Optional<Code> error(int index) {
     return results.get(index) instanceof OpResult.ErrorResult failed
             && failed.getErr() != Code.OK.intValue()
         ? Optional.of(Code.get(failed.getErr()))
@@ -37,7 +37,7 @@ record MultiResponse(List<OpResult> results, long session) {
   }
 
   /** What a {@code getData} at an index read; empty if there is no such node. */
-  Optional<OpResult.GetDataResult> data(int index) {
+  public Optional<OpResult.GetDataResult> data(int index) {
     if (!(results.get(index) instanceof OpResult.GetDataResult read)) {
       return Optional.empty();
     }

@@ -4,14 +4,14 @@ import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 /** A request got no answer: it may have taken effect, may still do so, or may never. */
-final class NoAnswerException extends Exception {
+public final class NoAnswerException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  NoAnswerException(String why, @Nullable Throwable cause) {
+  public NoAnswerException(String why, @Nullable Throwable cause) {
     super(why, cause);
   }
 
-  static NoAnswerException of(KeeperException.Code code) {
+  public static NoAnswerException of(KeeperException.Code code) {
     return new NoAnswerException(
         switch (code) {
           case CONNECTIONLOSS -> "the connection was lost";

@@ -9,9 +9,9 @@ import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
 /** The CRC-32C that the data of every node begins with: eight hexadecimal digits and a space. */
-final class NodeChecksum {
+public final class NodeChecksum {
   /** The length of the checksum prefix, in bytes. */
-  static final int LENGTH = 9;
+  public static final int LENGTH = 9;
 
   private NodeChecksum() {}
 

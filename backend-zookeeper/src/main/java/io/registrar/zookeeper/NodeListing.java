@@ -20,7 +20,7 @@ import org.apache.zookeeper.OpResult;
  * @param slots the numbers of the journal's nodes
  * @param position the newest position that any part of the listing was read with
  */
-record NodeListing(List<NodeName> records, Set<Integer> slots, FenceAndHead position) {
+public record NodeListing(List<NodeName> records, Set<Integer> slots, FenceAndHead position) {
   /** The target maximum response size; a single node's child list may exceed it. */
   private static final int ANSWER_BYTES = 4 << 20;
 
@@ -28,7 +28,7 @@ record NodeListing(List<NodeName> records, Set<Integer> slots, FenceAndHead posi
   private static final int NAME_BYTES = 4;
 
   /** Lists the journal and some buckets, exactly as of the given position if it reports that. */
-  static NodeListing of(
+  public static NodeListing of(
       EnsembleClient ensemble,
       Layout layout,
       List<String> buckets,

@@ -15,19 +15,19 @@ import java.util.zip.CRC32C;
  * @param base the part derived from the key; the same for all size classes
  * @param capacity how much the node may hold
  */
-record NodeName(String base, SizeClass capacity) {
+public record NodeName(String base, SizeClass capacity) {
   /** The longest name, size class included, in characters, which are ASCII. */
   static final int MAX_LENGTH = 52;
 
   private static final int MAX_BASE = MAX_LENGTH - 5;
   private static final int HASH_CHARS = 27;
 
-  static NodeName of(RecordKey key, SizeClass capacity) {
+  public static NodeName of(RecordKey key, SizeClass capacity) {
     return new NodeName(baseOf(key), capacity);
   }
 
   /** Parses a name; empty if it is not a valid name for a record's node. */
-  static Optional<NodeName> parse(String text) {
+  public static Optional<NodeName> parse(String text) {
     int at = text.lastIndexOf('~');
     if (at <= 0 || text.length() > MAX_LENGTH) {
       return Optional.empty();
@@ -37,7 +37,7 @@ record NodeName(String base, SizeClass capacity) {
   }
 
   /** The base name of a key; no two keys share it, short of a collision of SHA-256. */
-  static String baseOf(RecordKey key) {
+  public static String baseOf(RecordKey key) {
     String escaped = key.kind() + ":" + escape(key.id());
     if (escaped.length() <= MAX_BASE) {
       return escaped;
@@ -48,12 +48,12 @@ record NodeName(String base, SizeClass capacity) {
   }
 
   /** Whether the name is shortened, so that only the node's data has the key. */
-  boolean isHashed() {
+  public boolean isHashed() {
     return base.indexOf('#') >= 0;
   }
 
   /** The key of a name that is not hashed. */
-  RecordKey key() {
+  public RecordKey key() {
     int colon = base.indexOf(':');
     String id = base.substring(colon + 1).replace("+", "%2B");
     return new RecordKey(base.substring(0, colon), URLDecoder.decode(id, StandardCharsets.UTF_8));

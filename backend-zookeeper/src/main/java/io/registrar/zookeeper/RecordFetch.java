@@ -19,7 +19,7 @@ import org.apache.zookeeper.OpResult;
  * Reads records by the names of their nodes, many in one request, split according to the size
  * classes in the names. Driven by one thread.
  */
-final class RecordFetch {
+public final class RecordFetch {
   /** How many bytes of records a request asks for at most, unless one alone is larger. */
   private static final int ANSWER_BYTES = 4 << 20;
 
@@ -30,17 +30,17 @@ final class RecordFetch {
   private static final int STAT_BYTES = 90;
 
   /** One node: its record, or nothing if there is no such node. */
-  record Found(NodeName name, Optional<StoredRecord> record) {}
+  public record Found(NodeName name, Optional<StoredRecord> record) {}
 
   /** Some nodes, and the position that was read after them by the same request. */
-  record Chunk(List<Found> found, FenceAndHead position) {}
+  public record Chunk(List<Found> found, FenceAndHead position) {}
 
   private final Layout layout;
   private final ZooKeeperFailures failures;
   private final ReadPipeline pipeline;
   private final Queue<List<NodeName>> asked = new ArrayDeque<>();
 
-  RecordFetch(
+  public RecordFetch(
       EnsembleClient ensemble, Layout layout, FenceAndHead noOlderThan, List<NodeName> names) {
     this.layout = layout;
     this.failures = new ZooKeeperFailures(ensemble);
@@ -53,11 +53,11 @@ final class RecordFetch {
         && names.stream().mapToLong(RecordFetch::answerBytes).sum() <= ANSWER_BYTES;
   }
 
-  boolean hasNext() {
+  public boolean hasNext() {
     return pipeline.hasNext();
   }
 
-  Chunk next(Deadline deadline) throws StorageException, NoAnswerException {
+  public Chunk next(Deadline deadline) throws StorageException, NoAnswerException {
     ReadPipeline.Read read = pipeline.next(deadline);
     List<NodeName> names = asked.remove();
     List<Found> found = new ArrayList<>(names.size());

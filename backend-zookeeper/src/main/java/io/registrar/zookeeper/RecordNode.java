@@ -14,13 +14,13 @@ import java.util.Arrays;
  * The data of a record's node: a line with checksum, kind, the length of the id in bytes and the
  * id, such as {@code 5f3a01bc agent 2 a1}, and then the value verbatim.
  */
-final class RecordNode {
+public final class RecordNode {
   /** The most that a node holds besides kind, id and value, in bytes. */
-  static final int OVERHEAD_BYTES = NodeChecksum.LENGTH + 6;
+  public static final int OVERHEAD_BYTES = NodeChecksum.LENGTH + 6;
 
   private RecordNode() {}
 
-  static byte[] encode(StoredRecord put) {
+  public static byte[] encode(StoredRecord put) {
     byte[] id = put.key().id().getBytes(StandardCharsets.UTF_8);
     return NodeChecksum.sealed(
         put.key().kind() + " " + id.length + " " + put.key().id() + "\n", put.value());
@@ -32,7 +32,7 @@ final class RecordNode {
    * @param path the node's path, for the message
    * @throws DamagedException if it is not what was written under this name
    */
-  static StoredRecord decode(String path, NodeName name, byte[] data) throws DamagedException {
+  public static StoredRecord decode(String path, NodeName name, byte[] data) throws DamagedException {
     NodeChecksum.require(path, data, RecordNode::advice);
     try {
       StoredRecord read = parse(data);

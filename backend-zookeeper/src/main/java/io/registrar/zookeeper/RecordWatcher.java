@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * <p>A server keeps one watch for a path and a connection, so the reads of a storage share it, and
  * the last one removes it. Thread-safe.
  */
-final class RecordWatcher implements Watcher {
+public final class RecordWatcher implements Watcher {
   private static final Logger LOG = LoggerFactory.getLogger(RecordWatcher.class);
 
   private final EnsembleClient ensemble;
@@ -31,7 +31,7 @@ final class RecordWatcher implements Watcher {
   @GuardedBy("this")
   private final Set<Changes> open = new HashSet<>();
 
-  RecordWatcher(EnsembleClient ensemble, Layout layout) {
+  public RecordWatcher(EnsembleClient ensemble, Layout layout) {
     this.ensemble = ensemble;
     this.path = layout.records();
   }

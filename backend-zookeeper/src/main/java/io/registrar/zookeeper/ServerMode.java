@@ -1,7 +1,7 @@
 package io.registrar.zookeeper;
 
 /** What a server says of itself when it is sent {@code srvr}. */
-enum ServerMode {
+public enum ServerMode {
   /** The leader, a follower or an observer of an ensemble. */
   MEMBER,
   STANDALONE,

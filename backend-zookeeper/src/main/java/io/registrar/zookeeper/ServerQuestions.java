@@ -29,13 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks a single server, with the login and the TLS settings of a connection. Calls block. */
-record ServerQuestions(ConnectionSettings connection, ZKClientConfig config) {
-  static final Duration TIMEOUT = Duration.ofSeconds(5);
+public record ServerQuestions(ConnectionSettings connection, ZKClientConfig config) {
+  public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private static final Logger LOG = LoggerFactory.getLogger(ServerQuestions.class);
   private static final int LONGEST_ANSWER = 4096;
 
-  ServerMode mode(InetSocketAddress server, Deadline deadline) {
+  public ServerMode mode(InetSocketAddress server, Deadline deadline) {
     boolean reached = false;
     try (Socket plain = new Socket(Proxy.NO_PROXY)) { // as ZooKeeper's client
       plain.connect(server, deadline.timeoutMillis());
@@ -84,7 +84,7 @@ record ServerQuestions(ConnectionSettings connection, ZKClientConfig config) {
   }
 
   /** Looks for a node, in a session of its own, once the server has caught up with its leader. */
-  Node find(SingleServerClients server, String node) {
+  public Node find(SingleServerClients server, String node) {
     // A new session is a synced write, so a slow ensemble needs the time that its users allow it.
     Duration limit = Collections.max(List.of(TIMEOUT, connection.sessionTimeout()));
     int millis = (int) Math.min(Integer.MAX_VALUE, limit.toMillis());

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  *
  * @param explanation how the address is read, and how to write it
  */
-record ServersInPath(String explanation) {
+public record ServersInPath(String explanation) {
   private static final String WITH_PORT = "[\\w.-]+:\\d{1,5}";
   private static final String IPV4 = "\\d{1,3}(?:\\.\\d{1,3}){3}";
 
@@ -26,7 +26,7 @@ record ServersInPath(String explanation) {
   private static final Pattern REPEATED_PATH = Pattern.compile("^(.*?)/?,[^/]+\\1/?(?:,|$)");
 
   /** The mistake, if the address appears to have it. */
-  static Optional<ServersInPath> of(ZooKeeperUrl address) {
+  public static Optional<ServersInPath> of(ZooKeeperUrl address) {
     String path = address.path();
     if (!SERVER.matcher(path).find() && !REPEATED_PATH.matcher(path).find()) {
       return Optional.empty();
@@ -39,12 +39,12 @@ record ServersInPath(String explanation) {
                 + " only, as in zk://host1:2181,host2:2181/path"));
   }
 
-  IncompatibleException refusal() {
+  public IncompatibleException refusal() {
     return new IncompatibleException(
         explanation + ". No registry was created: correct the address");
   }
 
-  String warning() {
+  public String warning() {
     return explanation
         + ". The registry at the present path stays in use, and no other path leads to it: check"
         + " that all masters have the same path, and move the registry with 'registrar migrate'"

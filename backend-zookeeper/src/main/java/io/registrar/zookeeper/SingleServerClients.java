@@ -23,14 +23,14 @@ import org.apache.zookeeper.client.ZKClientConfig;
  *
  * @param address resolved; it keeps the name, which TLS needs to verify the server
  */
-record SingleServerClients(InetSocketAddress address) implements ZookeeperFactory, HostProvider {
+public record SingleServerClients(InetSocketAddress address) implements ZookeeperFactory, HostProvider {
   /**
    * All servers that a URL lists. Several addresses of one family for a name count as several
    * servers; one IPv4 and one IPv6 address count as one.
    *
    * @throws UnknownHostException if a name cannot be resolved
    */
-  static List<SingleServerClients> listedIn(ZooKeeperUrl listing) throws UnknownHostException {
+  public static List<SingleServerClients> listedIn(ZooKeeperUrl listing) throws UnknownHostException {
     List<SingleServerClients> all = new ArrayList<>();
     for (InetSocketAddress named : namedIn(listing)) {
       all.addAll(at(named));
@@ -56,7 +56,7 @@ record SingleServerClients(InetSocketAddress address) implements ZookeeperFactor
    * Whether a listed name still has this address, in either family. A failed lookup of the name
    * that it was found by is no evidence that it has moved.
    */
-  static boolean isListed(InetSocketAddress server, ZooKeeperUrl listing) {
+  public static boolean isListed(InetSocketAddress server, ZooKeeperUrl listing) {
     return namedIn(listing).stream()
         .anyMatch(named -> named.getPort() == server.getPort() && has(named, server));
   }
@@ -74,7 +74,7 @@ record SingleServerClients(InetSocketAddress address) implements ZookeeperFactor
    *
    * @throws IOException if nothing does
    */
-  void requireListening(Deadline deadline) throws IOException {
+  public void requireListening(Deadline deadline) throws IOException {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) { // as ZooKeeper's client
       socket.connect(address, deadline.timeoutMillis());
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
  * bound the response size in advance. A node keeps its class while its data fits; a record that
  * outgrows it moves atomically to a node of a larger class, and never back.
  */
-enum SizeClass {
+public enum SizeClass {
   UP_TO_4K("4k", 4 << 10),
   UP_TO_32K("32k", 32 << 10),
   UP_TO_256K("256k", 256 << 10),
@@ -24,7 +24,7 @@ enum SizeClass {
   }
 
   /** The smallest class that holds this many bytes. */
-  static SizeClass holding(int bytes) {
+  public static SizeClass holding(int bytes) {
     for (SizeClass candidate : values()) {
       if (bytes <= candidate.bytes) {
         return candidate;
@@ -43,11 +43,11 @@ enum SizeClass {
   }
 
   /** The maximum data size in bytes. */
-  int bytes() {
+  public int bytes() {
     return bytes;
   }
 
-  boolean holds(int size) {
+  public boolean holds(int size) {
     return size <= bytes;
   }
 

@@ -14,9 +14,9 @@ import org.apache.zookeeper.data.ACL;
  * @param children of the root
  * @param step the migration; sent in the same request as the new number
  */
-record TreeFormat(int number, int level, Set<String> children, Step step) {
+public record TreeFormat(int number, int level, Set<String> children, Step step) {
   /** All supported formats, oldest first. Registries are created in the oldest. */
-  static final List<TreeFormat> ALL =
+  public static final List<TreeFormat> ALL =
       List.of(
           new TreeFormat(
               2,
@@ -25,7 +25,7 @@ record TreeFormat(int number, int level, Set<String> children, Step step) {
               (layout, access) -> List.of()));
 
   /** What a step does to the nodes of a registry. */
-  interface Step {
+  public interface Step {
     List<Op> of(Layout layout, List<ACL> access);
   }
 }

@@ -10,15 +10,15 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 
 /** Maps ZooKeeper failures to storage exceptions with consistent messages. */
-final class ZooKeeperFailures {
+public final class ZooKeeperFailures {
   private final EnsembleClient ensemble;
 
-  ZooKeeperFailures(EnsembleClient ensemble) {
+  public ZooKeeperFailures(EnsembleClient ensemble) {
     this.ensemble = ensemble;
   }
 
   /** An operation that the ensemble refused for another reason than the head. */
-  StorageException refused(String what, String path, Code code) {
+  public StorageException refused(String what, String path, Code code) {
     return switch (code) {
       case NOAUTH, AUTHFAILED, INVALIDACL ->
           new IncompatibleException(
@@ -74,7 +74,7 @@ final class ZooKeeperFailures {
   }
 
   /** A request that changes nothing and got no answer in time. */
-  UnavailableException unanswered(String what, Deadline deadline, NoAnswerException why) {
+  public UnavailableException unanswered(String what, Deadline deadline, NoAnswerException why) {
     return new UnavailableException(
         what + " failed within " + deadline + " against " + ensemble + ": " + why.getMessage(),
         why);

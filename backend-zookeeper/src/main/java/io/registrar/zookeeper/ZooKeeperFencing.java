@@ -11,19 +11,19 @@ import org.apache.zookeeper.data.Stat;
  * Raises the epoch in the fence node, so that all commits of earlier sessions and all earlier
  * takeovers fail their condition (rules 3.1 and 3.4).
  */
-final class ZooKeeperFencing {
+public final class ZooKeeperFencing {
   private final EnsembleClient ensemble;
   private final Layout layout;
   private final HeadReader nodes;
 
-  ZooKeeperFencing(EnsembleClient ensemble, Layout layout, HeadReader nodes) {
+  public ZooKeeperFencing(EnsembleClient ensemble, Layout layout, HeadReader nodes) {
     this.ensemble = ensemble;
     this.layout = layout;
     this.nodes = nodes;
   }
 
   /** The position right after the takeover. */
-  FenceAndHead takeOver(String owner, Floor floor, Deadline deadline)
+  public FenceAndHead takeOver(String owner, Floor floor, Deadline deadline)
       throws StorageException, NoAnswerException {
     long session = ThreadLocalRandom.current().nextLong();
     while (true) {

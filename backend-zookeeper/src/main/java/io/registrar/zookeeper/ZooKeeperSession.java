@@ -21,7 +21,7 @@ import org.apache.zookeeper.data.Stat;
 /**
  * Commits one request at a time, each on the condition that the head is as this session left it.
  */
-final class ZooKeeperSession implements StorageSession {
+public final class ZooKeeperSession implements StorageSession {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   /** The rest of the time is kept for resolving a lost reply (rule 5.2). */
@@ -44,7 +44,7 @@ final class ZooKeeperSession implements StorageSession {
   private final SessionState state;
   private FenceAndHead position;
 
-  ZooKeeperSession(
+  public ZooKeeperSession(
       CallGate calls,
       EnsembleClient ensemble,
       Layout layout,

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param path the parent node of the registries, such as {@code /masters}, or {@code /}
  * @param credentials if the URL contains any
  */
-record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> credentials)
+public record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> credentials)
     implements DoubtfulValue {
   private static final Pattern FORM = Pattern.compile("zk://(?:([^/]*)@)?([^@/]+)(/.*)?");
   private static final Pattern SERVER =
@@ -30,7 +30,7 @@ record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> cre
    *
    * @throws IllegalArgumentException if it is malformed; the message does not show the password
    */
-  static ZooKeeperUrl parse(String text) {
+  public static ZooKeeperUrl parse(String text) {
     Matcher form = FORM.matcher(text.strip());
     if (!form.matches()) {
       throw new IllegalArgumentException(

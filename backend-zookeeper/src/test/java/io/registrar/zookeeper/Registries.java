@@ -21,16 +21,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Opens registries, and says in a line what the tests do with them. */
-final class Registries {
-  static final Duration TIMEOUT = Deadline.scaled(Duration.ofSeconds(20));
+public final class Registries {
+  public static final Duration TIMEOUT = Deadline.scaled(Duration.ofSeconds(20));
 
   private Registries() {}
 
-  static Storage open(String address) throws StorageException {
+  public static Storage open(String address) throws StorageException {
     return open(address, Map.of());
   }
 
-  static Storage open(String address, Map<String, String> more) throws StorageException {
+  public static Storage open(String address, Map<String, String> more) throws StorageException {
     Map<String, String> options = new TreeMap<>(more);
     options.put("zk", address);
     ZooKeeperStorageProvider provider = new ZooKeeperStorageProvider();
@@ -38,13 +38,13 @@ final class Registries {
         StorageSettings.read(provider, RegistryName.DEFAULT, Path.of("."), options), TIMEOUT);
   }
 
-  static StorageSession lead(Storage storage) throws StorageException {
+  public static StorageSession lead(Storage storage) throws StorageException {
     StorageSession session = storage.acquire("test", Floor.NONE, TIMEOUT);
     session.snapshot().close();
     return session;
   }
 
-  static RecordKey key(String id) {
+  public static RecordKey key(String id) {
     return new RecordKey("agent", id);
   }
 
@@ -55,7 +55,7 @@ final class Registries {
   }
 
   /** Records whose ids are the prefix and 0, 1 and so on, all with one value. */
-  static Batch.Builder many(String prefix, int count, byte[] value) {
+  public static Batch.Builder many(String prefix, int count, byte[] value) {
     Batch.Builder batch = Batch.of(Header.EMPTY);
     for (int i = 0; i < count; i++) {
       batch.put(key(prefix + i), value);
@@ -63,7 +63,7 @@ final class Registries {
     return batch;
   }
 
-  static long commit(StorageSession session, String id, String value) throws StorageException {
+  public static long commit(StorageSession session, String id, String value) throws StorageException {
     return session.commit(put(id, value), TIMEOUT);
   }
 
@@ -77,7 +77,7 @@ final class Registries {
   }
 
   /** Applies an event, which must be a commit, to records as text, and returns its version. */
-  static long apply(ChangeEvent event, Map<String, String> records) {
+  public static long apply(ChangeEvent event, Map<String, String> records) {
     ChangeEvent.Committed commit = (ChangeEvent.Committed) event;
     commit.batch().deletes().forEach(key -> records.remove(key.id()));
     for (StoredRecord put : commit.batch().puts()) {
@@ -86,7 +86,7 @@ final class Registries {
     return commit.version();
   }
 
-  static Map<String, String> read(Storage storage) throws StorageException {
+  public static Map<String, String> read(Storage storage) throws StorageException {
     return drain(storage.read(TIMEOUT));
   }
 }

@@ -20,7 +20,7 @@ public final class UnreadableRecordsException extends IllegalArgumentException {
    * @param keys the keys of the unreadable records
    * @param first the error for one of them, which names it
    */
-  UnreadableRecordsException(Collection<RecordKey> keys, IllegalArgumentException first) {
+  public UnreadableRecordsException(Collection<RecordKey> keys, IllegalArgumentException first) {
     super(message(keys, first), first);
     this.keys = keys.stream().sorted().toList();
   }

@@ -15,7 +15,7 @@ public final class Millis {
   private Millis() {}
 
   /** Rounded down. */
-  static long of(Instant time) {
+  public static long of(Instant time) {
     return cut(time.getEpochSecond()) * 1_000 + time.getNano() / 1_000_000;
   }
 
@@ -24,7 +24,7 @@ public final class Millis {
     return cut(length.getSeconds()) * 1_000 + (length.getNano() + 999_999) / 1_000_000;
   }
 
-  static Instant toInstant(long time) {
+  public static Instant toInstant(long time) {
     if (Math.abs(time) >= END_OF_TIME) {
       return time < 0 ? Instant.MIN : Instant.MAX;
     }

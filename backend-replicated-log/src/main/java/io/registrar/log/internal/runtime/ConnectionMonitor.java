@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Shows a member's connections to the checks that warn of missing ones. It only reports: no
  * decision depends on it. One thread checks, and any may read.
  */
-final class ConnectionMonitor {
+public final class ConnectionMonitor {
   private final ReplicaLoop loop;
   private final SocketPeerNetwork network;
   private final SortedSet<MemberId> configured;
@@ -34,7 +34,7 @@ final class ConnectionMonitor {
   /**
    * @param configured the members known on opening; used until the replica has a log
    */
-  ConnectionMonitor(
+  public ConnectionMonitor(
       ReplicaLoop loop,
       SocketPeerNetwork network,
       SortedSet<MemberId> configured,
@@ -50,7 +50,7 @@ final class ConnectionMonitor {
     this.majority = new MajorityMonitor(self, this::describeMissing, spelling, System.nanoTime());
   }
 
-  void check(long now) {
+  public void check(long now) {
     ReplicaStatus status = loop.status();
     Map<MemberId, PeerState> peers = network.counters().peers();
     Search search = Search.of(status, configured, peers);
@@ -70,7 +70,7 @@ final class ConnectionMonitor {
   }
 
   /** Empty once the replica has ended, since the checks end with it. */
-  List<String> warnings() {
+  public List<String> warnings() {
     if (loop.status().hasEnded()) {
       return List.of();
     }
@@ -87,13 +87,13 @@ final class ConnectionMonitor {
   }
 
   /** What to do, if new disks rule out a majority. */
-  Optional<String> lostDisks() {
+  public Optional<String> lostDisks() {
     return loop.status().hasEnded()
         ? Optional.empty()
         : loop.metrics().peers().disks().loss().map(loss -> LossAdvice.of(loss, spelling));
   }
 
-  int unconnectedVoters() {
+  public int unconnectedVoters() {
     return loop.status().hasEnded() ? 0 : unconnected.warnings().size();
   }
 

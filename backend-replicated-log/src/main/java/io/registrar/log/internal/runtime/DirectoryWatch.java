@@ -30,7 +30,7 @@ public final class DirectoryWatch {
   }
 
   /** Looks now. May block on the disk. */
-  Optional<Path> check() {
+  public Optional<Path> check() {
     Optional<Path> another = store.anotherDirectory();
     Deadline votesEnd = found.map(Found::votesEnd).orElseGet(() -> Deadline.after(VOTES_END_AFTER));
     found = another.map(path -> new Found(path, votesEnd));

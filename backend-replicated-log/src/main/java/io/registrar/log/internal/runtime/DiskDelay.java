@@ -6,7 +6,7 @@ import java.time.Duration;
  * How long this member's disk has lately taken to make a write durable. Times are those of {@link
  * System#nanoTime}. Thread-safe.
  */
-final class DiskDelay {
+public final class DiskDelay {
   /** For how long a slow write is still reported. */
   private static final long MEMORY_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -15,12 +15,12 @@ final class DiskDelay {
   private long slowest;
   private long slowestEnded;
 
-  synchronized void begin(long now) {
+  public synchronized void begin(long now) {
     writing = true;
     began = now;
   }
 
-  synchronized void end(long now) {
+  public synchronized void end(long now) {
     writing = false;
     if (now - began >= remembered(now)) {
       slowest = now - began;
@@ -29,7 +29,7 @@ final class DiskDelay {
   }
 
   /** The longest of the recent writes and the one that is under way. */
-  synchronized Duration longest(long now) {
+  public synchronized Duration longest(long now) {
     return Duration.ofNanos(Math.max(remembered(now), writing ? now - began : 0));
   }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A small file outside the log's directory that records the ensemble id and the members' addresses,
  * so that a lost log can be recovered from them. Replaced atomically and synced.
  */
-final class EnsembleFile implements EnsembleMemory {
+public final class EnsembleFile implements EnsembleMemory {
   private static final String NOT_KNOWN = "-";
   private static final String MEMBER = "member.";
 
@@ -80,7 +80,7 @@ final class EnsembleFile implements EnsembleMemory {
     }
   }
 
-  static EnsembleFile at(Path file, LogOptions.Beginning beginning) throws IOException {
+  public static EnsembleFile at(Path file, LogOptions.Beginning beginning) throws IOException {
     String text;
     try {
       text = Files.readString(file);
@@ -136,7 +136,7 @@ final class EnsembleFile implements EnsembleMemory {
   }
 
   /** The members recorded in the file, with their addresses where known. */
-  Map<MemberId, Optional<AddressBook.DatedAddress>> members() {
+  public Map<MemberId, Optional<AddressBook.DatedAddress>> members() {
     return members;
   }
 
@@ -144,23 +144,23 @@ final class EnsembleFile implements EnsembleMemory {
    * Whether the flags gave the same address at the last start. If so it may be stale: flags stay in
    * a unit file, and the member may have moved since.
    */
-  boolean wasConfigured(MemberId member, InetSocketAddress address) {
+  public boolean wasConfigured(MemberId member, InetSocketAddress address) {
     InetSocketAddress before = givenBefore.get(member);
     return before != null && MemberAddress.write(before).equals(MemberAddress.write(address));
   }
 
   /** This member's listening address in its previous run, if known. */
-  Optional<InetSocketAddress> listenedBefore() {
+  public Optional<InetSocketAddress> listenedBefore() {
     return listenedBefore;
   }
 
   /** Records the addresses in the flags, for comparison at the next start. */
-  void recordConfigured(Map<MemberId, InetSocketAddress> now) {
+  public void recordConfigured(Map<MemberId, InetSocketAddress> now) {
     given = Map.copyOf(now);
   }
 
   /** Records this member's own configured and listening addresses. */
-  void recordConfigured(MemberId self, InetSocketAddress address, InetSocketAddress listen) {
+  public void recordConfigured(MemberId self, InetSocketAddress address, InetSocketAddress listen) {
     Map<MemberId, InetSocketAddress> now = new TreeMap<>(given);
     now.put(self, address);
     given = Map.copyOf(now);
@@ -220,7 +220,7 @@ final class EnsembleFile implements EnsembleMemory {
   }
 
   /** From now until {@link #close}, writes reach only the directory that is at the path now. */
-  void holdDirectory() throws IOException {
+  public void holdDirectory() throws IOException {
     directory = new OpenedDirectory(parent(), name()::equals);
   }
 

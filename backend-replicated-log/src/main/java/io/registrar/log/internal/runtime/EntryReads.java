@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads chosen entries on their readers' threads, and acts on the damage that these meet. */
-final class EntryReads {
+public final class EntryReads {
   private static final Logger LOG = LoggerFactory.getLogger(EntryReads.class);
 
   private final ReplicaSetup setup;
@@ -37,7 +37,7 @@ final class EntryReads {
     this.mailbox = mailbox;
   }
 
-  HeldEntries hold() {
+  public HeldEntries hold() {
     return hold(System::nanoTime);
   }
 
@@ -46,7 +46,7 @@ final class EntryReads {
   }
 
   /** The lost contents of a segment that an only voter has found damaged. A finding is kept. */
-  Optional<Path> damagedFile() {
+  public Optional<Path> damagedFile() {
     return damaged;
   }
 

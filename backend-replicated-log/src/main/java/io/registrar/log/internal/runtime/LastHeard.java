@@ -20,7 +20,7 @@ public final class LastHeard {
   private static final int MAX_SENDERS = 256;
 
   /** Members of another log dial every two seconds, and are then heard for three. */
-  static final Duration LATELY = Duration.ofSeconds(10);
+  public static final Duration LATELY = Duration.ofSeconds(10);
 
   private final Map<Sender, Long> heard = new ConcurrentHashMap<>();
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * and their addresses. If new disks rule out a majority, it logs the ways out instead. Nothing else
  * would explain why there is no leader. Used by one thread.
  */
-final class MajorityMonitor {
+public final class MajorityMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(MajorityMonitor.class);
 
   /** The delay of the first warning, so that masters started one after another log none. */

@@ -101,7 +101,7 @@ public final class PendingRequest {
   }
 
   /** Cancels the request; a waiting thread gets a result soon. */
-  void cancel() {
+  public void cancel() {
     canceller.accept(this);
   }
 

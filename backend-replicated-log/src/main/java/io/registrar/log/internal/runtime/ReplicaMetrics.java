@@ -47,7 +47,7 @@ public final class ReplicaMetrics {
     return diskStaysBehind;
   }
 
-  DiskDelay disk() {
+  public DiskDelay disk() {
     return disk;
   }
 

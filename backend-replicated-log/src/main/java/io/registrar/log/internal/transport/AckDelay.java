@@ -7,7 +7,7 @@ import java.time.Duration;
  * send acknowledges late, so only the fastest of several shows the round trip. Times are those of
  * {@link System#nanoTime}. Thread-safe.
  */
-final class AckDelay {
+public final class AckDelay {
   private static final long PERIOD_NANOS = Duration.ofSeconds(5).toNanos();
   private static final int LEAST_SAMPLES = 3;
 
@@ -46,12 +46,12 @@ final class AckDelay {
   }
 
   /** The fastest acknowledgement of the last whole period, and since; 0 until there is one. */
-  synchronized Duration roundTrip() {
+  public synchronized Duration roundTrip() {
     return Duration.ofNanos(roundTrip);
   }
 
   /** How long the last timed packet took, or the present one has taken, whichever is longer. */
-  synchronized Duration latest(long now) {
+  public synchronized Duration latest(long now) {
     return Duration.ofNanos(Math.max(last, mark == 0 ? 0 : now - sentAt));
   }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Encodes addresses: a count, then each member's id, port and unresolved host. */
-final class AddressCodec {
+public final class AddressCodec {
   /** No host name is longer (RFC 1035, 2.3.4). */
   private static final int MAX_HOST_BYTES = 255;
 
@@ -34,7 +34,7 @@ final class AddressCodec {
   private AddressCodec() {}
 
   /** Writes as many addresses as fit, in the order of the map, and omits the rest. */
-  static void write(DataOutputStream out, Map<MemberId, InetSocketAddress> addresses)
+  public static void write(DataOutputStream out, Map<MemberId, InetSocketAddress> addresses)
       throws IOException {
     List<Line> lines = new ArrayList<>();
     int room = MOST_BYTES;
@@ -56,7 +56,7 @@ final class AddressCodec {
   }
 
   /** Encodes the addresses as the content of a packet. */
-  static Bytes write(Map<MemberId, InetSocketAddress> addresses) {
+  public static Bytes write(Map<MemberId, InetSocketAddress> addresses) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
       write(new DataOutputStream(bytes), addresses);
@@ -71,7 +71,7 @@ final class AddressCodec {
    *
    * @throws ConnectionRejectedException for anything that {@link #write(Map)} did not make
    */
-  static Map<MemberId, InetSocketAddress> readWhole(Bytes content)
+  public static Map<MemberId, InetSocketAddress> readWhole(Bytes content)
       throws ConnectionRejectedException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(content.toArray()));
     try {
@@ -91,7 +91,7 @@ final class AddressCodec {
    *
    * @throws IOException for anything that {@link #write(DataOutputStream, Map)} did not make
    */
-  static Map<MemberId, InetSocketAddress> read(DataInputStream in) throws IOException {
+  public static Map<MemberId, InetSocketAddress> read(DataInputStream in) throws IOException {
     Map<MemberId, InetSocketAddress> addresses = new LinkedHashMap<>();
     int count = in.readUnsignedByte();
     if (count > AddressBook.MAX_LEARNED) {

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * Accepts client requests, one per connection, and serves each on a thread from a bounded pool.
  * With TLS, any certificate from the CA is accepted. Thread-safe.
  */
-final class ClientHandshake {
+public final class ClientHandshake {
   private static final long IDLE_SECONDS = 10;
 
   private final ClientHandler requests;
@@ -27,7 +27,7 @@ final class ClientHandshake {
   private final ExecutorService threads;
   private final Set<ServedRequest> served = ConcurrentHashMap.newKeySet();
 
-  ClientHandshake(
+  public ClientHandshake(
       ClientHandler requests,
       ConnectionLimiter limiter,
       NetworkMeter meter,
@@ -47,7 +47,7 @@ final class ClientHandshake {
    * @throws ConnectionRejectedException the request is malformed, or too many are in progress
    * @throws IOException the client disconnected or timed out
    */
-  void answer(Socket accepted, Connection connection, Packet first)
+  public void answer(Socket accepted, Connection connection, Packet first)
       throws IOException, ConnectionRejectedException {
     ClientRequest request;
     try {
@@ -77,12 +77,12 @@ final class ClientHandshake {
   }
 
   /** Sends keepalives to waiting clients and disconnects those that have stopped reading. */
-  void beat() {
+  public void beat() {
     served.forEach(ServedRequest::beat);
   }
 
   /** Interrupts the handler threads and waits for them. */
-  void close(long seconds) throws InterruptedException {
+  public void close(long seconds) throws InterruptedException {
     threads.shutdownNow();
     threads.awaitTermination(seconds, TimeUnit.SECONDS);
   }

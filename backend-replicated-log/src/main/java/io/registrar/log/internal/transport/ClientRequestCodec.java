@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 
 /** Encodes a client request: version, kind and arguments. */
-final class ClientRequestCodec {
+public final class ClientRequestCodec {
   private static final int VERSION = 1;
   private static final int STATUS = 1;
   private static final int READ_STATE = 2;
@@ -25,7 +25,7 @@ final class ClientRequestCodec {
 
   private ClientRequestCodec() {}
 
-  static byte[] write(ClientRequest request) {
+  public static byte[] write(ClientRequest request) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     try {
@@ -61,7 +61,7 @@ final class ClientRequestCodec {
    * @throws IOException for any bytes that {@link #write} did not make; the message says what is
    *     wrong
    */
-  static ClientRequest read(byte[] bytes) throws IOException {
+  public static ClientRequest read(byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     try {
       int version = in.readUnsignedByte();

@@ -6,7 +6,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 
 /** Describes and classifies connection failures. */
-final class ConnectionFailures {
+public final class ConnectionFailures {
   /** The maximum number of causes in a description. */
   private static final int MAX_CAUSES = 5;
 
@@ -22,11 +22,11 @@ final class ConnectionFailures {
    *
    * @param took the duration of the attempt
    */
-  static boolean isRefused(IOException failure, Duration took) {
+  public static boolean isRefused(IOException failure, Duration took) {
     return failure instanceof ConnectException && took.compareTo(FIRST_TIMEOUT) < 0;
   }
 
-  static String describe(IOException failure) {
+  public static String describe(IOException failure) {
     if (failure instanceof EOFException && failure.getMessage() == null) {
       return "the connection was closed from the other side";
     }

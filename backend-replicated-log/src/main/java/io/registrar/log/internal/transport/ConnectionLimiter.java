@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Over the limit, the oldest is closed. A member needs only milliseconds for its hello, so idle
  * connections cannot lock it out. Thread-safe.
  */
-final class ConnectionLimiter {
+public final class ConnectionLimiter {
   /** Time for a rejected peer to read the reason. */
   private static final Duration CLOSE_DELAY = Duration.ofMillis(200);
 
@@ -46,7 +46,7 @@ final class ConnectionLimiter {
   private final Set<Socket> admitted = new HashSet<>();
   private boolean closed;
 
-  ConnectionLimiter(
+  public ConnectionLimiter(
       NetworkLimits limits,
       NetworkTiming timing,
       NetworkMeter meter,
@@ -58,7 +58,7 @@ final class ConnectionLimiter {
   }
 
   /** Registers a newly accepted connection. */
-  void accepted(Socket socket) {
+  public void accepted(Socket socket) {
     Stranger oldest = null;
     boolean late;
     synchronized (this) {
@@ -84,14 +84,14 @@ final class ConnectionLimiter {
   }
 
   /** Marks the connection as having completed its handshake. */
-  synchronized void admit(Socket socket) {
+  public synchronized void admit(Socket socket) {
     if (strangers.remove(socket) != null) {
       admitted.add(socket);
     }
   }
 
   /** Closes a connection after the peer has had time to read the reason. The caller counts it. */
-  void dismiss(Socket socket) {
+  public void dismiss(Socket socket) {
     synchronized (this) {
       Stranger stranger = strangers.get(socket);
       if (admitted.remove(socket)) {
@@ -111,7 +111,7 @@ final class ConnectionLimiter {
   }
 
   /** Removes an ended connection, and counts it as rejected if it never completed its handshake. */
-  void left(Socket socket, String why) {
+  public void left(Socket socket, String why) {
     Stranger stranger;
     synchronized (this) {
       stranger = strangers.remove(socket);
@@ -125,7 +125,7 @@ final class ConnectionLimiter {
   }
 
   /** Closes the connections whose handshake has timed out. */
-  void sweep() {
+  public void sweep() {
     List<Stranger> late = new ArrayList<>();
     synchronized (this) {
       long now = System.nanoTime();
@@ -143,16 +143,16 @@ final class ConnectionLimiter {
     late.forEach(stranger -> end(stranger, RejectReason.NO_HELLO, "no hello in time"));
   }
 
-  synchronized int strangers() {
+  public synchronized int strangers() {
     return strangers.size();
   }
 
-  synchronized int connections() {
+  public synchronized int connections() {
     return strangers.size() + admitted.size();
   }
 
   /** Closes every connection, and those that come later. */
-  void close() {
+  public void close() {
     List<Socket> all = new ArrayList<>();
     synchronized (this) {
       closed = true;

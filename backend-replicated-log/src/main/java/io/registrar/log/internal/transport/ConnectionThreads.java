@@ -7,10 +7,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** The pool of connection threads, which grows on demand. Thread-safe. */
-final class ConnectionThreads {
+public final class ConnectionThreads {
   private final ExecutorService pool;
 
-  ConnectionThreads(String name) {
+  public ConnectionThreads(String name) {
     pool = Executors.newCachedThreadPool(Daemons.numbered(name));
   }
 
@@ -18,7 +18,7 @@ final class ConnectionThreads {
    * Runs the work on its own thread; false if the pool is closed or the OS is out of threads for
    * now.
    */
-  boolean start(Runnable work) {
+  public boolean start(Runnable work) {
     try {
       pool.execute(work);
       return true;
@@ -28,12 +28,12 @@ final class ConnectionThreads {
   }
 
   /** Rejects new work; running work continues. */
-  void close() {
+  public void close() {
     pool.shutdown();
   }
 
   /** Waits for running work to finish. */
-  void await(long seconds) throws InterruptedException {
+  public void await(long seconds) throws InterruptedException {
     pool.awaitTermination(seconds, TimeUnit.SECONDS);
   }
 }

@@ -8,11 +8,11 @@ import java.net.Socket;
 import java.util.Optional;
 
 /** Resolves, connects and secures outgoing connections. Thread-safe. */
-final class Connector {
+public final class Connector {
   private final Transport transport;
   private final NetworkTiming timing;
 
-  Connector(Transport transport, NetworkTiming timing) {
+  public Connector(Transport transport, NetworkTiming timing) {
     this.transport = transport;
     this.timing = timing;
   }
@@ -23,18 +23,18 @@ final class Connector {
    * @param attempt selects among the host's addresses, round-robin
    * @throws IOException there is no such host, or it may not be dialed; says why
    */
-  InetSocketAddress resolve(InetSocketAddress configured, int attempt) throws IOException {
+  public InetSocketAddress resolve(InetSocketAddress configured, int attempt) throws IOException {
     return allowed(lookUp(configured, attempt));
   }
 
   /** The first half of {@link #resolve}, for a caller that also wants to know a refused address. */
-  static InetSocketAddress lookUp(InetSocketAddress configured, int attempt) throws IOException {
+  public static InetSocketAddress lookUp(InetSocketAddress configured, int attempt) throws IOException {
     InetAddress[] hosts = InetAddress.getAllByName(configured.getHostString());
     return new InetSocketAddress(hosts[Math.floorMod(attempt, hosts.length)], configured.getPort());
   }
 
   /** Returns the address, or throws if it may not be dialed. */
-  InetSocketAddress allowed(InetSocketAddress address) throws IOException {
+  public InetSocketAddress allowed(InetSocketAddress address) throws IOException {
     transport.checkDial(address);
     return address;
   }
@@ -44,7 +44,7 @@ final class Connector {
    *
    * @throws IOException the attempt failed; the caller must close the socket
    */
-  void connect(Socket socket, InetSocketAddress address) throws IOException {
+  public void connect(Socket socket, InetSocketAddress address) throws IOException {
     socket.connect(address, (int) timing.hello().toMillis());
   }
 
@@ -55,12 +55,12 @@ final class Connector {
    * @param to the expected member; empty to accept any member
    * @throws IOException authentication failed; the caller must close the socket
    */
-  Connection secure(Socket socket, Optional<MemberId> to) throws IOException {
+  public Connection secure(Socket socket, Optional<MemberId> to) throws IOException {
     return Connection.over(socket, transport.dialed(socket, to));
   }
 
   /** A connection that was dialed has failed; see {@link Transport#failed}. */
-  void failed(Object whom, IOException failure) {
+  public void failed(Object whom, IOException failure) {
     transport.failed(whom, failure);
   }
 }

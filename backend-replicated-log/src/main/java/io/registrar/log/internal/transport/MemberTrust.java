@@ -11,14 +11,14 @@ import javax.net.ssl.X509TrustManager;
  * Trusts the CA. A server's certificate must name the dialed member id; host names are not checked.
  * Thread-safe.
  */
-final class MemberTrust implements X509TrustManager {
+public final class MemberTrust implements X509TrustManager {
   private final X509TrustManager authorities;
   private final Optional<MemberId> to;
 
   /**
    * @param to the expected server; empty to accept any member. Ignored for incoming connections
    */
-  MemberTrust(X509TrustManager authorities, Optional<MemberId> to) {
+  public MemberTrust(X509TrustManager authorities, Optional<MemberId> to) {
     this.authorities = authorities;
     this.to = to;
   }

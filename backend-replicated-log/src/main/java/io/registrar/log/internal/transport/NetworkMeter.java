@@ -9,20 +9,20 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.LoggerFactory;
 
 /** Counts for {@link NetworkCounters}. Thread-safe. */
-final class NetworkMeter {
-  final LongAdder framesReceived = new LongAdder();
-  final LongAdder framesDropped = new LongAdder();
+public final class NetworkMeter {
+  public final LongAdder framesReceived = new LongAdder();
+  public final LongAdder framesDropped = new LongAdder();
   private final Map<RejectReason, LongAdder> refused = new EnumMap<>(RejectReason.class);
   private final ThrottledLog log = newLog();
 
-  NetworkMeter() {
+  public NetworkMeter() {
     for (RejectReason refusal : RejectReason.values()) {
       refused.put(refusal, new LongAdder());
     }
   }
 
   /** Counts a rejection and logs it, rate-limited per reason. */
-  void refused(RejectReason refusal, Object whom, String why) {
+  public void refused(RejectReason refusal, Object whom, String why) {
     LongAdder count = refused.get(refusal);
     if (count != null) {
       count.increment();
@@ -31,18 +31,18 @@ final class NetworkMeter {
   }
 
   /** A log for warnings that peers can trigger. */
-  static ThrottledLog newLog() {
+  public static ThrottledLog newLog() {
     return new ThrottledLog(
         LoggerFactory.getLogger("io.registrar.log.net"), Duration.ofSeconds(10));
   }
 
   /** Counts an outgoing frame that is dropped for exceeding the size limit. */
-  void tooLarge(MemberId to, int size, int limit) {
+  public void tooLarge(MemberId to, int size, int limit) {
     framesDropped.increment();
     log.warn("too large", "Dropped a frame of {} bytes to {}: the limit is {}", size, to, limit);
   }
 
-  Map<RejectReason, Long> refusals() {
+  public Map<RejectReason, Long> refusals() {
     Map<RejectReason, Long> sums = new EnumMap<>(RejectReason.class);
     refused.forEach((refusal, count) -> sums.put(refusal, count.sum()));
     return sums;

@@ -9,14 +9,14 @@ import java.nio.charset.StandardCharsets;
  * @param kind the packet type
  * @param content the payload, whose format depends on the kind
  */
-record Packet(Kind kind, Bytes content) {
+public record Packet(Kind kind, Bytes content) {
   /** The longest text that is sent or shown. */
   private static final int MAX_TEXT = 1_000;
 
   private static final Packet A_PULSE = new Packet(Kind.PULSE, Bytes.EMPTY);
 
   /** Packet types. Their codes are part of the wire format and must not change. */
-  enum Kind {
+  public enum Kind {
     /** A member's identity: the first packet each way between two members. */
     HELLO(1),
     /** The reason for closing, as text: the last packet, sent on a best-effort basis. */
@@ -46,7 +46,7 @@ record Packet(Kind kind, Bytes content) {
       this.code = code;
     }
 
-    int code() {
+    public int code() {
       return code;
     }
 
@@ -60,17 +60,17 @@ record Packet(Kind kind, Bytes content) {
     }
   }
 
-  static Packet pulse() {
+  public static Packet pulse() {
     return A_PULSE;
   }
 
-  static Packet text(Kind kind, String text) {
+  public static Packet text(Kind kind, String text) {
     String shown = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
     return new Packet(kind, Bytes.of(shown.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** The content as text, sanitized so that untrusted input is safe to display and log. */
-  String text() {
+  public String text() {
     String decoded = new String(content.toArray(), StandardCharsets.UTF_8);
     String shown = decoded.length() > MAX_TEXT ? decoded.substring(0, MAX_TEXT) : decoded;
     return shown.replaceAll("\\p{Cntrl}", " ");

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Names a mix-up of a master's HTTP port and the log's port. */
 public final class PortMixUp {
-  static final String LIST_THE_LOGS_PORT =
+  public static final String LIST_THE_LOGS_PORT =
       "log_members has the log's port of each member, not its HTTP port";
 
   private PortMixUp() {}

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * Closes a socket at a deadline. A per-read timeout alone would let the peer hold it open by
  * trickling bytes. Thread-safe.
  */
-final class SocketDeadline {
+public final class SocketDeadline {
   private enum State {
     WAITING,
     MET,
@@ -31,7 +31,7 @@ final class SocketDeadline {
    *
    * @throws RejectedExecutionException the timer has ended
    */
-  static SocketDeadline of(Socket socket, Duration within, ScheduledExecutorService timer) {
+  public static SocketDeadline of(Socket socket, Duration within, ScheduledExecutorService timer) {
     return new SocketDeadline(socket, within, timer);
   }
 
@@ -42,12 +42,12 @@ final class SocketDeadline {
   }
 
   /** Cancels the deadline. If it has already passed, the socket is closed. */
-  void meet() {
+  public void meet() {
     state.compareAndSet(State.WAITING, State.MET);
     passing.cancel(false);
   }
 
-  boolean hasPassed() {
+  public boolean hasPassed() {
     return state.get() == State.PASSED;
   }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** How connections are made and accepted: in the clear, or with mutual TLS. Thread-safe. */
-interface Transport {
+public interface Transport {
   /** Refuses an address to listen at that this security does not allow. */
   void checkListen(InetSocketAddress address) throws IOException;
 

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * A store in memory that knows what it has synced. Before and after each effect it calls the test,
  * which holds the write for as long as it does other things in that call.
  */
-final class HeldStore implements RecordStore {
+public final class HeldStore implements RecordStore {
   private final List<DurableRecord> records = new ArrayList<>();
   private final Random random;
   private final SyncRules rules;
@@ -36,7 +36,7 @@ final class HeldStore implements RecordStore {
   private boolean failed;
 
   /** Opens a store on what an earlier one has left. */
-  HeldStore(Optional<HeldStore> earlier, Random random, SyncRules rules, Runnable hold) {
+  public HeldStore(Optional<HeldStore> earlier, Random random, SyncRules rules, Runnable hold) {
     this.random = random;
     this.rules = rules;
     this.hold = hold;
@@ -51,17 +51,17 @@ final class HeldStore implements RecordStore {
     return records.subList(0, random.nextInt(3) == 0 ? records.size() : syncedRecords);
   }
 
-  RecordFacts synced() {
+  public RecordFacts synced() {
     return synced;
   }
 
   /** From now on every write and sync fails, also one that is held. */
-  void fail() {
+  public void fail() {
     failed = true;
   }
 
   /** Waits for the test, as a disk may at any point of a job. */
-  void hold() throws IOException {
+  public void hold() throws IOException {
     require(!writing, "two jobs use the store at once", written.started());
     writing = true;
     hold.run();
@@ -187,7 +187,7 @@ final class HeldStore implements RecordStore {
   }
 
   /** The failure that the test has asked for. */
-  static final class DiskFailure extends IOException {
+  public static final class DiskFailure extends IOException {
     private static final long serialVersionUID = 1L;
   }
 }

@@ -9,21 +9,21 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Between replicas of this JVM: frames are handed over at once, unless a member is cut off. */
-final class InMemoryLinks {
+public final class InMemoryLinks {
   private final Map<MemberId, PeerNetwork.Receiver> connected = new ConcurrentHashMap<>();
   private final Set<MemberId> cut = ConcurrentHashMap.newKeySet();
 
   /** From now on nothing reaches this member, and nothing comes from it. */
-  void cut(MemberId member) {
+  public void cut(MemberId member) {
     cut.add(member);
   }
 
-  void mend(MemberId member) {
+  public void mend(MemberId member) {
     cut.remove(member);
   }
 
   /** What a member sends and receives by. */
-  PeerNetwork at(MemberId self) {
+  public PeerNetwork at(MemberId self) {
     return new End(self);
   }
 

@@ -7,7 +7,7 @@ import io.registrar.log.paxos.Membership;
 import java.util.Optional;
 
 /** Of a member whose store is always new. */
-final class NoMemory implements EnsembleMemory {
+public final class NoMemory implements EnsembleMemory {
   @Override
   public Optional<EnsembleId> ensemble() {
     return Optional.empty();

@@ -8,7 +8,7 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 
 /** A listener that ignores all events. */
-class NoOpListener implements ReplicaListener {
+public class NoOpListener implements ReplicaListener {
   @Override
   public void reset(Footing footing) {
     // What is read is the replica's status.

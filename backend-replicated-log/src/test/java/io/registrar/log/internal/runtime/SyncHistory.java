@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  * One seeded history of an ensemble of {@link DrivenReplica}s. A job runs on the test's thread, and
  * wherever its store is held, the history goes on inside that call.
  */
-final class SyncHistory {
+public final class SyncHistory {
   private static final int MOVES = 1_000;
   private static final Timing BRISK = new Timing(2, 6, 2, 2, 2, 4, 10, 40);
   private static final int CALM_TICKS = 2_000;
@@ -50,7 +50,7 @@ final class SyncHistory {
   private long requests;
   private boolean mayLoseDisk;
 
-  SyncHistory(long seed, Set<String> judged) {
+  public SyncHistory(long seed, Set<String> judged) {
     random = new Random(new SplittableRandom(seed).nextLong());
     int size = oneOf(1, 2, 3, 3, 3, 5);
     IntStream.rangeClosed(1, size).mapToObj(MemberId::new).forEach(members::add);
@@ -59,7 +59,7 @@ final class SyncHistory {
     longestHold = oneOf(10, 40, 400);
   }
 
-  void play() throws Exception {
+  public void play() throws Exception {
     for (MemberId id : members) {
       start(id);
     }

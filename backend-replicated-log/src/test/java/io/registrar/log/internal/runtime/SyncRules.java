@@ -25,7 +25,7 @@ import java.util.Set;
  * Judges all that leaves a replica by what the stores have synced at that moment. It knows nothing
  * of the sequence numbers by which the code under test decides.
  */
-final class SyncRules {
+public final class SyncRules {
   private record Slot(Position position, Ballot ballot) {}
 
   private final Map<Slot, Set<Member>> voters = new HashMap<>();
@@ -34,12 +34,12 @@ final class SyncRules {
   private final int quorum;
 
   /** Adds the name of each kind of event that it judges to the set. */
-  SyncRules(int members, Set<String> judged) {
+  public SyncRules(int members, Set<String> judged) {
     this.quorum = members / 2 + 1;
     this.judged = judged;
   }
 
-  static void require(boolean holds, String otherwise, Object about) {
+  public static void require(boolean holds, String otherwise, Object about) {
     if (!holds) {
       throw new AssertionError(otherwise + ": " + about);
     }
@@ -58,7 +58,7 @@ final class SyncRules {
     }
   }
 
-  void sends(Envelope sent, RecordFacts disk) {
+  public void sends(Envelope sent, RecordFacts disk) {
     judged.add("sent " + sent.message().getClass().getSimpleName());
     DurableProgress shown = sent.progress();
     require(
@@ -102,7 +102,7 @@ final class SyncRules {
     return position.equals(Position.ZERO) || chosen.containsKey(position);
   }
 
-  void reads(Position from, List<Entry> entries) {
+  public void reads(Position from, List<Entry> entries) {
     Position at = from;
     for (Entry entry : entries) {
       require(entry.equals(chosen.get(at)), "read, but not synced by a quorum", at);
@@ -110,7 +110,7 @@ final class SyncRules {
     }
   }
 
-  void answers(ReplicaEvent answer) {
+  public void answers(ReplicaEvent answer) {
     Position position = Position.ZERO;
     if (answer instanceof ReplicaEvent.Acquired it) {
       position = it.position();
@@ -147,19 +147,19 @@ final class SyncRules {
     require(disk.hasStoodOn(footing), "truncated before its sync", footing);
   }
 
-  void replays(Footing footing, RecordFacts disk) {
+  public void replays(Footing footing, RecordFacts disk) {
     require(disk.hasStoodOn(footing), "replayed before its sync", footing);
   }
 
   /** The ensemble's file beside a store without a log would be taken for a lost log. */
-  void remembers(Membership membership, RecordFacts disk) {
+  public void remembers(Membership membership, RecordFacts disk) {
     require(
         disk.footing().isPresent() && disk.reaches(membership.since()),
         "remembered before its sync",
         membership);
   }
 
-  void publishes(ReplicaStatus status, RecordFacts disk, Optional<Membership> remembered) {
+  public void publishes(ReplicaStatus status, RecordFacts disk, Optional<Membership> remembered) {
     require(
         disk.started().filter(it -> it.member().equals(status.member())).isPresent()
             && (disk.votes() || !status.votes())

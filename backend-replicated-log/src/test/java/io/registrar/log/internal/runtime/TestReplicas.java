@@ -24,18 +24,18 @@ import java.util.Random;
 import java.util.TreeSet;
 
 /** Replicas in this JVM, and what an application asks of them. */
-final class TestReplicas {
-  static final long CALL = Duration.ofSeconds(60).toNanos();
+public final class TestReplicas {
+  public static final long CALL = Duration.ofSeconds(60).toNanos();
 
   private TestReplicas() {}
 
   /** The store of a member, in a directory of its own below this one. */
-  static SegmentedStore store(Path root, MemberId self) throws IOException {
+  public static SegmentedStore store(Path root, MemberId self) throws IOException {
     return SegmentedStore.open(root.resolve("log-" + self), self, SegmentSizes.DEFAULT);
   }
 
   /** What a member is made of that is told of these, itself included. */
-  static ReplicaSetup setup(
+  public static ReplicaSetup setup(
       MemberId self, Collection<MemberId> members, RecordStore store, PeerNetwork network) {
     return new ReplicaSetup(
         ReplicaConfig.of(self, new TreeSet<>(members)).withTiming(Pace.DEFAULT.timing()),
@@ -46,14 +46,14 @@ final class TestReplicas {
         new Random(self.value())::nextLong);
   }
 
-  static ReplicaLoop start(ReplicaSetup setup, ReplicaListener listener) throws IOException {
+  public static ReplicaLoop start(ReplicaSetup setup, ReplicaListener listener) throws IOException {
     ReplicaLoop loop = ReplicaLoop.restore(setup, listener);
     loop.start();
     return loop;
   }
 
   /** Begins an epoch, as soon as the replica votes. */
-  static long acquire(ReplicaLoop loop) throws Exception {
+  public static long acquire(ReplicaLoop loop) throws Exception {
     assertThat(loop.await(ReplicaStatus::votes, CALL).votes()).isTrue();
     Bytes owner = Bytes.of(new byte[] {1});
     ReplicaEvent end =
@@ -62,7 +62,7 @@ final class TestReplicas {
   }
 
   /** Appends what makes this version, and answers how that ended. */
-  static RequestResult append(ReplicaLoop loop, long epoch, long version, Bytes payload)
+  public static RequestResult append(ReplicaLoop loop, long epoch, long version, Bytes payload)
       throws ReplicaEndedException {
     Content.Append entry = new Content.Append(epoch, version - 1, version, payload);
     ReplicaEvent end = loop.ask(request -> new Input.Propose(request, entry)).awaitOrCancel(CALL);

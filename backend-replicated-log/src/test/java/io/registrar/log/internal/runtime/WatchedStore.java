@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A store whose writes, syncs and reads are watched, and may be made to fail. */
-final class WatchedStore implements RecordStore {
+public final class WatchedStore implements RecordStore {
   /** Told before the store is. */
-  interface Watch {
+  public interface Watch {
     void appending(List<DurableRecord> records) throws IOException;
 
     void syncing() throws IOException;
@@ -33,7 +33,7 @@ final class WatchedStore implements RecordStore {
   private final RecordStore store;
   private final Watch watch;
 
-  WatchedStore(RecordStore store, Watch watch) {
+  public WatchedStore(RecordStore store, Watch watch) {
     this.store = store;
     this.watch = watch;
   }

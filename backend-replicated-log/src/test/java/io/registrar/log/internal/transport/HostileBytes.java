@@ -66,7 +66,7 @@ public final class HostileBytes {
   }
 
   /** Opens a connection, sends random bytes, and leaves. */
-  void sendGarbage() throws IOException {
+  public void sendGarbage() throws IOException {
     try (Socket socket = open()) {
       byte[] garbage = new byte[1 + random.nextInt(2_000)];
       random.nextBytes(garbage);

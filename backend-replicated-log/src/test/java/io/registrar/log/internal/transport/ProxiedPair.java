@@ -5,15 +5,15 @@ import io.registrar.tck.fault.TcpProxy;
 import java.io.IOException;
 
 /** Two members that reach each other through proxies alone, so that one way can be held. */
-final class ProxiedPair implements AutoCloseable {
-  final TestPeer one;
-  final TestPeer two;
+public final class ProxiedPair implements AutoCloseable {
+  public final TestPeer one;
+  public final TestPeer two;
 
   /** Where two dials one. */
-  final TcpProxy toOne;
+  public final TcpProxy toOne;
 
   /** Where one dials two. */
-  final TcpProxy toTwo;
+  public final TcpProxy toTwo;
 
   private ProxiedPair(TestPeer one, TestPeer two) throws IOException {
     this.one = one;
@@ -26,7 +26,7 @@ final class ProxiedPair implements AutoCloseable {
     TestPeer.awaitBoth(one, two);
   }
 
-  static ProxiedPair between(TestPeer one, TestPeer two) throws IOException {
+  public static ProxiedPair between(TestPeer one, TestPeer two) throws IOException {
     return new ProxiedPair(one, two);
   }
 
@@ -36,7 +36,7 @@ final class ProxiedPair implements AutoCloseable {
     toOne.hold(Direction.TO_CLIENT);
   }
 
-  void heal() {
+  public void heal() {
     toOne.heal();
     toTwo.heal();
   }

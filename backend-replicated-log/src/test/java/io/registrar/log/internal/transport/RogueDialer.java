@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Speaks the protocol, and says whatever it is told to. */
-final class RogueDialer {
+public final class RogueDialer {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Connector connector;
@@ -22,7 +22,7 @@ final class RogueDialer {
     this.connector = new Connector(transport, TestPeer.QUICK);
   }
 
-  static RogueDialer with(Security security) throws IOException {
+  public static RogueDialer with(Security security) throws IOException {
     return new RogueDialer(Transport.of(security, Optional.empty(), NetworkOptions.FLAGS));
   }
 
@@ -31,7 +31,7 @@ final class RogueDialer {
     return connect(to, hello(id));
   }
 
-  static Packet hello(int id) {
+  public static Packet hello(int id) {
     Member member = new Member(new MemberId(id), new Incarnation(1));
     PeerIdentity who = new PeerIdentity(member, Optional.of(TestPeer.OURS));
     return new Packet(
@@ -42,7 +42,7 @@ final class RogueDialer {
    * Sends these packets, as far as anybody takes them; gives back what was said last, or that
    * nothing was.
    */
-  String connect(InetSocketAddress to, Packet... packets) throws IOException {
+  public String connect(InetSocketAddress to, Packet... packets) throws IOException {
     try (Socket socket = Connection.unconnected()) {
       connector.connect(socket, to);
       Connection connection = connector.secure(socket, Optional.empty());

@@ -17,8 +17,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A network with a mailbox, on a free port of the loopback address. */
-final class TestPeer implements AutoCloseable {
-  static final EnsembleId OURS = new EnsembleId(1, 1);
+public final class TestPeer implements AutoCloseable {
+  public static final EnsembleId OURS = new EnsembleId(1, 1);
 
   /** Quick to notice and to dial again, and patient enough for a busy machine. */
   static final NetworkTiming QUICK =
@@ -29,11 +29,11 @@ final class TestPeer implements AutoCloseable {
           Duration.ofMillis(20),
           Duration.ofMillis(200));
 
-  record ReceivedFrame(MemberId from, Bytes frame) {}
+  public record ReceivedFrame(MemberId from, Bytes frame) {}
 
-  final MemberId id;
-  final SocketPeerNetwork network;
-  final BlockingQueue<ReceivedFrame> mailbox = new LinkedBlockingQueue<>();
+  public final MemberId id;
+  public final SocketPeerNetwork network;
+  public final BlockingQueue<ReceivedFrame> mailbox = new LinkedBlockingQueue<>();
   final BlockingQueue<Member> ended = new LinkedBlockingQueue<>();
 
   volatile Runnable onEnded = () -> {};
@@ -63,7 +63,7 @@ final class TestPeer implements AutoCloseable {
     }
   }
 
-  static NetworkOptions options(int id, int port) {
+  public static NetworkOptions options(int id, int port) {
     return NetworkOptions.of(new MemberId(id), loopback(port)).withTiming(QUICK);
   }
 
@@ -72,11 +72,11 @@ final class TestPeer implements AutoCloseable {
         all.self(), all.listen(), all.security(), limits, all.timing(), all.spelling());
   }
 
-  static TestPeer start(int id) throws IOException {
+  public static TestPeer start(int id) throws IOException {
     return start(options(id, 0), Optional.of(OURS));
   }
 
-  static TestPeer start(NetworkOptions options, Optional<EnsembleId> ensemble) throws IOException {
+  public static TestPeer start(NetworkOptions options, Optional<EnsembleId> ensemble) throws IOException {
     return start(options, ensemble, ClusterIdentity.NONE, InetAddress::getAllByName);
   }
 
@@ -92,16 +92,16 @@ final class TestPeer implements AutoCloseable {
     return peer;
   }
 
-  InetSocketAddress address() {
+  public InetSocketAddress address() {
     return network.listening();
   }
 
-  void knows(TestPeer other) {
+  public void knows(TestPeer other) {
     network.addresses().put(other.id, other.address());
   }
 
   /** Waits until each reaches the other over both connections. */
-  static void awaitBoth(TestPeer... peers) {
+  public static void awaitBoth(TestPeer... peers) {
     Deadline deadline = Deadline.after(Duration.ofSeconds(60));
     for (TestPeer one : peers) {
       for (TestPeer other : peers) {
@@ -114,14 +114,14 @@ final class TestPeer implements AutoCloseable {
     }
   }
 
-  PeerState.Reach reach(TestPeer other) {
+  public PeerState.Reach reach(TestPeer other) {
     Map<MemberId, PeerState> peers = network.counters().peers();
     PeerState state = peers.get(other.id);
     return state == null ? PeerState.Reach.NONE : state.reach();
   }
 
   /** Sends again and again until it arrives: a frame may be lost, and who waits asks again. */
-  static void awaitDelivery(TestPeer from, TestPeer to, String text) {
+  public static void awaitDelivery(TestPeer from, TestPeer to, String text) {
     Bytes frame = bytes(text);
     Deadline deadline = Deadline.after(Duration.ofSeconds(60));
     boolean[] arrived = {false};
@@ -136,7 +136,7 @@ final class TestPeer implements AutoCloseable {
   }
 
   /** Whether this letter comes within a time; others before it are thrown away. */
-  boolean receives(TestPeer from, Bytes frame, Duration within) {
+  public boolean receives(TestPeer from, Bytes frame, Duration within) {
     long end = System.nanoTime() + within.toNanos();
     try {
       ReceivedFrame next = mailbox.poll(within.toNanos(), TimeUnit.NANOSECONDS);
@@ -149,15 +149,15 @@ final class TestPeer implements AutoCloseable {
     }
   }
 
-  long refused(RejectReason why) {
+  public long refused(RejectReason why) {
     return network.counters().refused().getOrDefault(why, 0L);
   }
 
-  static Bytes bytes(String text) {
+  public static Bytes bytes(String text) {
     return Bytes.of(text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
   }
 
-  static InetSocketAddress loopback(int port) {
+  public static InetSocketAddress loopback(int port) {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
