@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.time.Millis;
+import io.registrar.internal.base.value.Millis;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.UrlSecrets;
+import io.registrar.internal.base.message.UrlSecrets;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.internal.move.MoveCutover;
 import io.registrar.internal.move.MoveTarget;

@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.Formats;
+import io.registrar.internal.base.value.Formats;
 import java.util.List;
 import java.util.Optional;
 

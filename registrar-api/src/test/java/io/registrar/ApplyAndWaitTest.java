@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.registrar.internal.ContextLoader;
+import io.registrar.internal.base.thread.ContextLoader;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;

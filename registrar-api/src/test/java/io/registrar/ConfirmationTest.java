@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.ScriptedStorage.Gate;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.commit.CommitPath;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.memory.SharedMemory;

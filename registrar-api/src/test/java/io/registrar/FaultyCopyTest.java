@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.RegistryMove.Place;
-import io.registrar.internal.Formats;
+import io.registrar.internal.base.value.Formats;
 import io.registrar.internal.header.FencedHead;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;

@@ -3,7 +3,7 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.internal.Formats;
+import io.registrar.internal.base.value.Formats;
 import io.registrar.operation.RemoveFramework;
 import io.registrar.operation.UpdateWeights;
 import io.registrar.record.AuditEntry;

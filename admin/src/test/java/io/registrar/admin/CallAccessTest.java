@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.UnreachableException;
 import io.registrar.fixture.https.HttpsStub;
-import io.registrar.internal.TlsMaterial;
+import io.registrar.internal.base.net.TlsMaterial;
 import io.registrar.internal.login.DrawnSecret;
 import io.registrar.leader.LeaderElector;
 import java.net.URI;

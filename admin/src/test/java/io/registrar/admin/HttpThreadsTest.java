@@ -3,7 +3,7 @@ package io.registrar.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.admin.internal.http.HttpThreads;
-import io.registrar.internal.ContextLoader;
+import io.registrar.internal.base.thread.ContextLoader;
 import org.junit.jupiter.api.Test;
 
 class HttpThreadsTest {

@@ -10,7 +10,7 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.admin.EmbeddedMaster.Note;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.header.HeaderMigration;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.login.DrawnSecret;

@@ -1,6 +1,6 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.DamageAdvice;
+import io.registrar.internal.base.backend.DamageAdvice;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;

@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
-import io.registrar.disk.internal.SavedText;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.disk.SavedText;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;

@@ -1,6 +1,6 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.UnfitServerException;

@@ -1,8 +1,8 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.DamageAdvice;
-import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.GrowingPause;
+import io.registrar.internal.base.backend.DamageAdvice;
+import io.registrar.internal.base.message.DeduplicatedWarning;
+import io.registrar.internal.base.thread.GrowingPause;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.HeadRow;

@@ -1,13 +1,13 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Library;
+import io.registrar.internal.base.library.Library;
+import io.registrar.internal.base.option.UseOtherOptionException;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.mysql.MySqlDialect;
 import io.registrar.jdbc.internal.postgres.PostgresDialect;
 import io.registrar.jdbc.internal.postgres.TableVersion;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.StorageOption;
-import io.registrar.spi.internal.UseOtherOptionException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.AbstractSnapshot;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.backend.AbstractSnapshot;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.HeadRow;

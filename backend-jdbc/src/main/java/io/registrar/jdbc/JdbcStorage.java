@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Mutex;
-import io.registrar.internal.ReplaceableServer;
+import io.registrar.internal.base.backend.ReplaceableServer;
+import io.registrar.internal.base.thread.Mutex;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;

@@ -1,6 +1,6 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Library;
+import io.registrar.internal.base.library.Library;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;

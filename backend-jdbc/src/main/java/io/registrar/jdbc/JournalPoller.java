@@ -1,8 +1,8 @@
 package io.registrar.jdbc;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.Mutex;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.Mutex;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.spi.ChangeEvent;

@@ -1,6 +1,6 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;

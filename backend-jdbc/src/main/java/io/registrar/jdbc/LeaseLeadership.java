@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.SurvivingTask;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.SurvivingTask;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.Candidate;

@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.base.message.DeduplicatedWarning;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.support.Deadline;
 import java.net.PasswordAuthentication;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.SurvivingTask;
+import io.registrar.internal.base.message.DeduplicatedWarning;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.SurvivingTask;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package io.registrar.jdbc;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.pool.HikariPool;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.RegistryName;

@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Mutex;
-import io.registrar.internal.ReplaceableServer;
+import io.registrar.internal.base.backend.ReplaceableServer;
+import io.registrar.internal.base.thread.Mutex;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.ServerState;

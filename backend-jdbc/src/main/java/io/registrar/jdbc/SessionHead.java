@@ -1,6 +1,6 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.DamageAdvice;
+import io.registrar.internal.base.backend.DamageAdvice;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.Batch;

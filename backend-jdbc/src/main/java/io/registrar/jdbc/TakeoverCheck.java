@@ -1,8 +1,8 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.GrowingPause;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.GrowingPause;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlFailures;

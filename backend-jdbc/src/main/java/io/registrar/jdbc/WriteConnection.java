@@ -1,6 +1,6 @@
 package io.registrar.jdbc;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;

@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.fixture.relay.Relay;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.tck.fault.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

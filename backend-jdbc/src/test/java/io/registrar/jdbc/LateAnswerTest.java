@@ -6,7 +6,7 @@ import static io.registrar.jdbc.LeaseSite.SOON;
 import static java.time.Duration.ZERO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.jdbc.LeaseSite.Engine;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.spi.Election;

@@ -7,7 +7,7 @@ import static java.time.Duration.ZERO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.jdbc.LeaseSite.Engine;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.spi.Leadership;

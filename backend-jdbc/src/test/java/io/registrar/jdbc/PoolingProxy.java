@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.fixture.relay.Relay;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

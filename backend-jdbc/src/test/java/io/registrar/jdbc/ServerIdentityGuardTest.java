@@ -3,7 +3,7 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.internal.ReplaceableServer;
+import io.registrar.internal.base.backend.ReplaceableServer;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.ServerState;

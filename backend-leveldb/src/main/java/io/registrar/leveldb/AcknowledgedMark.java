@@ -1,9 +1,9 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.disk.internal.FileErrors;
-import io.registrar.disk.internal.Presence;
-import io.registrar.internal.SyncedFiles;
+import io.registrar.internal.base.disk.FileErrors;
+import io.registrar.internal.base.disk.Presence;
+import io.registrar.internal.base.disk.SyncedFiles;
 import io.registrar.spi.DamagedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.registrar.leveldb;
 
 import static java.nio.file.StandardOpenOption.READ;
 
-import io.registrar.disk.internal.EmptiedFile;
-import io.registrar.disk.internal.OpenedDirectory;
+import io.registrar.internal.base.backend.EmptiedFile;
+import io.registrar.internal.base.disk.OpenedDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;

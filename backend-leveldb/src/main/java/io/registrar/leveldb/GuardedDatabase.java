@@ -1,6 +1,6 @@
 package io.registrar.leveldb;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.leveldb.internal.javaengine.JavaEngineLoader;
 import io.registrar.spi.ClosedException;
 import java.io.Closeable;

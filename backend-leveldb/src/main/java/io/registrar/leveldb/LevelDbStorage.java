@@ -1,7 +1,7 @@
 package io.registrar.leveldb;
 
-import io.registrar.disk.internal.EmptiedFile;
-import io.registrar.disk.internal.OpenedDirectory;
+import io.registrar.internal.base.backend.EmptiedFile;
+import io.registrar.internal.base.disk.OpenedDirectory;
 import io.registrar.leveldb.GuardedDatabase.EngineException;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;

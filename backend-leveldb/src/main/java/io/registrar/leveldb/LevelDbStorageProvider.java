@@ -1,7 +1,7 @@
 package io.registrar.leveldb;
 
-import io.registrar.internal.GarbledPaths;
-import io.registrar.internal.OddPaths;
+import io.registrar.internal.base.path.GarbledPaths;
+import io.registrar.internal.base.path.OddPaths;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;

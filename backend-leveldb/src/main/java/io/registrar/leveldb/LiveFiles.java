@@ -3,8 +3,8 @@ package io.registrar.leveldb;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardOpenOption.READ;
 
-import io.registrar.disk.internal.OpenedDirectory;
-import io.registrar.disk.internal.Presence;
+import io.registrar.internal.base.disk.OpenedDirectory;
+import io.registrar.internal.base.disk.Presence;
 import io.registrar.leveldb.ByteCursor.MalformedException;
 import io.registrar.leveldb.internal.javaengine.JavaEngineFileNames;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.disk.internal.Denials;
-import io.registrar.disk.internal.FileErrors;
-import io.registrar.disk.internal.Presence;
-import io.registrar.internal.SyncedFiles;
+import io.registrar.internal.base.disk.Denials;
+import io.registrar.internal.base.disk.FileErrors;
+import io.registrar.internal.base.disk.Presence;
+import io.registrar.internal.base.disk.SyncedFiles;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;

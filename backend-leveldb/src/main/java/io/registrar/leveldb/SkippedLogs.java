@@ -1,7 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.internal.SyncedFiles;
+import io.registrar.internal.base.disk.SyncedFiles;
 import io.registrar.leveldb.internal.javaengine.JavaEngineFileNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.disk.internal.OpenedDirectory;
-import io.registrar.disk.internal.OwnerOnly;
-import io.registrar.disk.internal.Presence;
+import io.registrar.internal.base.disk.OpenedDirectory;
+import io.registrar.internal.base.disk.OwnerOnly;
+import io.registrar.internal.base.disk.Presence;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;

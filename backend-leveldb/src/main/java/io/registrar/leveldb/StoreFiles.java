@@ -1,6 +1,6 @@
 package io.registrar.leveldb;
 
-import io.registrar.disk.internal.FileErrors;
+import io.registrar.internal.base.disk.FileErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.disk.internal.LockWatch;
-import io.registrar.disk.internal.OpenedDirectory;
-import io.registrar.disk.internal.Presence;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.disk.LockWatch;
+import io.registrar.internal.base.disk.OpenedDirectory;
+import io.registrar.internal.base.disk.Presence;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.StorageException;

@@ -1,6 +1,6 @@
 package io.registrar.leveldb;
 
-import io.registrar.internal.SyncedFiles;
+import io.registrar.internal.base.disk.SyncedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

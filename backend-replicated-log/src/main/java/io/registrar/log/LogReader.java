@@ -1,6 +1,6 @@
 package io.registrar.log;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Input;

@@ -1,6 +1,6 @@
 package io.registrar.log;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;

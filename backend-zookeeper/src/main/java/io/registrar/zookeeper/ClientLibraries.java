@@ -1,6 +1,6 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.Library;
+import io.registrar.internal.base.library.Library;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;

@@ -1,8 +1,8 @@
 package io.registrar.zookeeper;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Causes;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;

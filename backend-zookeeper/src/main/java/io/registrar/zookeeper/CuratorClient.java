@@ -1,6 +1,6 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.io.IOException;
 import java.util.List;
 import org.apache.curator.framework.CuratorFramework;

@@ -1,7 +1,7 @@
 package io.registrar.zookeeper;
 
-import io.registrar.disk.internal.SavedText;
-import io.registrar.internal.UnreadableLoginException;
+import io.registrar.internal.base.backend.UnreadableLoginException;
+import io.registrar.internal.base.disk.SavedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

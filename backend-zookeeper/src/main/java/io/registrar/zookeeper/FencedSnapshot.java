@@ -1,8 +1,8 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.AbstractSnapshot;
-import io.registrar.internal.CallGate;
-import io.registrar.internal.DamageAdvice;
+import io.registrar.internal.base.backend.AbstractSnapshot;
+import io.registrar.internal.base.backend.CallGate;
+import io.registrar.internal.base.backend.DamageAdvice;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;

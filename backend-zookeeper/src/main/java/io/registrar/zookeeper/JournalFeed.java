@@ -1,6 +1,6 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.CallGate;
+import io.registrar.internal.base.backend.CallGate;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;

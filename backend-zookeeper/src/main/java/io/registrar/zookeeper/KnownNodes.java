@@ -1,8 +1,8 @@
 package io.registrar.zookeeper;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.DamageAdvice;
-import io.registrar.internal.Mutex;
+import io.registrar.internal.base.backend.DamageAdvice;
+import io.registrar.internal.base.thread.Mutex;
 import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RecordKey;

@@ -1,6 +1,6 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.CallGate;
+import io.registrar.internal.base.backend.CallGate;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Election;

@@ -1,7 +1,7 @@
 package io.registrar.zookeeper;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;

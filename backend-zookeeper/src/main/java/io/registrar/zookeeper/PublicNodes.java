@@ -1,7 +1,7 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

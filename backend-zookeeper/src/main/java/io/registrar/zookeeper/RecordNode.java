@@ -1,6 +1,6 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.DamageAdvice;
+import io.registrar.internal.base.backend.DamageAdvice;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;

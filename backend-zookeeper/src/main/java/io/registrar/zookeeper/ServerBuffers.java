@@ -1,6 +1,6 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.LimitExceededException;

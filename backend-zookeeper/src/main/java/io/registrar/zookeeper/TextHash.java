@@ -1,6 +1,6 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.Sha256;
+import io.registrar.internal.base.value.Sha256;
 import java.util.Base64;
 
 /** A prefix of a text's SHA-256, encoded for use in a node name. */

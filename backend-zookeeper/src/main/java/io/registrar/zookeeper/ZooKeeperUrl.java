@@ -1,7 +1,7 @@
 package io.registrar.zookeeper;
 
-import io.registrar.internal.DoubtfulValue;
-import io.registrar.spi.internal.UseOtherOptionException;
+import io.registrar.internal.base.backend.DoubtfulValue;
+import io.registrar.internal.base.option.UseOtherOptionException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.zookeeper.EmbeddedServer;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.RegistryName;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.support.Deadline;
 import io.registrar.zookeeper.SteeredClient.Kind;
 import io.registrar.zookeeper.SteeredClient.Request;

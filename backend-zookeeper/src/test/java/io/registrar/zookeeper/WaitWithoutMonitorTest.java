@@ -4,7 +4,7 @@ import static io.registrar.zookeeper.Registries.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.zookeeper.EmbeddedServer;
-import io.registrar.internal.CallGate;
+import io.registrar.internal.base.backend.CallGate;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;

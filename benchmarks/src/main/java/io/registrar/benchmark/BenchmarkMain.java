@@ -6,7 +6,7 @@ import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Trial;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.registrar.benchmark.harness.SlowSync;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.scenario.Scenarios;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

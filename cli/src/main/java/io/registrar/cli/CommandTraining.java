@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.Progress;
 import io.registrar.cli.member.HttpClients;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.AgentInfo;
 import io.registrar.snapshot.SnapshotFile;

@@ -1,12 +1,12 @@
 package io.registrar.cli;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.option.OptionTexts;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
-import io.registrar.spi.internal.OptionTexts;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Witness;
 import io.registrar.cli.snapshot.AcceptSystemVerb;
-import io.registrar.internal.ReplaceableServer;
+import io.registrar.internal.base.backend.ReplaceableServer;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;

@@ -1,6 +1,6 @@
 package io.registrar.disk;
 
-import io.registrar.disk.internal.DirectorySync;
+import io.registrar.internal.base.disk.DirectorySync;
 import java.io.IOException;
 import java.nio.file.Path;
 

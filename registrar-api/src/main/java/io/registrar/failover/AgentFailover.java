@@ -5,7 +5,7 @@ import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.edit.RegisteredTypes;

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
+import io.registrar.internal.base.library.Library;
+import io.registrar.internal.base.message.Causes;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.regex.Pattern;

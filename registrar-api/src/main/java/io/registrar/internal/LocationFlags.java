@@ -1,8 +1,8 @@
 package io.registrar.internal;
 
+import io.registrar.internal.base.option.OptionNames;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
-import io.registrar.spi.internal.OptionNames;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.registrar.internal;
 
+import io.registrar.internal.base.backend.DoubtfulValue;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
 import java.util.Optional;

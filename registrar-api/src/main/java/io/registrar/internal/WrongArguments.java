@@ -1,6 +1,6 @@
 package io.registrar.internal;
 
-import io.registrar.spi.internal.ShownText;
+import io.registrar.internal.base.value.ShownText;
 import java.util.List;
 
 /** Words about a wrong command line. They repeat no value that has no place: it may be a secret. */

@@ -1,6 +1,6 @@
 package io.registrar.record;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.spi.RecordKey;
 import java.util.Collection;
 import java.util.List;

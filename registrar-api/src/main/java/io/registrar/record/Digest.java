@@ -2,7 +2,7 @@ package io.registrar.record;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.registrar.internal.Sha256;
+import io.registrar.internal.base.value.Sha256;
 import io.registrar.spi.RecordKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

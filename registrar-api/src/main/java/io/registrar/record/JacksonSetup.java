@@ -2,9 +2,9 @@ package io.registrar.record;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.Version;
-import io.registrar.internal.ContextLoader;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.Library;
+import io.registrar.internal.base.library.Library;
+import io.registrar.internal.base.thread.ContextLoader;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.record.internal.json.JacksonCodec;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.registrar.snapshot;
 
-import io.registrar.internal.GarbledPaths;
-import io.registrar.internal.OddPaths;
+import io.registrar.internal.base.path.GarbledPaths;
+import io.registrar.internal.base.path.OddPaths;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

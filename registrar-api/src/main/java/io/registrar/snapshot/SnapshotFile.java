@@ -2,8 +2,8 @@ package io.registrar.snapshot;
 
 import io.registrar.Progress;
 import io.registrar.RegistryState;
-import io.registrar.disk.internal.NamedFiles;
-import io.registrar.disk.internal.PendingFile;
+import io.registrar.internal.base.disk.NamedFiles;
+import io.registrar.internal.base.disk.PendingFile;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;

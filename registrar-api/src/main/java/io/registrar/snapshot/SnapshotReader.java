@@ -1,8 +1,8 @@
 package io.registrar.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.registrar.internal.Causes;
-import io.registrar.internal.Sha256;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.value.Sha256;
 import io.registrar.record.Digest;
 import io.registrar.record.JsonCodec;
 import io.registrar.spi.DamagedException;

@@ -1,7 +1,7 @@
 package io.registrar.snapshot;
 
-import io.registrar.internal.DamageAdvice;
-import io.registrar.internal.Sha256;
+import io.registrar.internal.base.backend.DamageAdvice;
+import io.registrar.internal.base.value.Sha256;
 import io.registrar.record.Digest;
 import io.registrar.record.JsonCodec;
 import io.registrar.spi.DamagedException;

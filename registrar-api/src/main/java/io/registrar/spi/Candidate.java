@@ -1,6 +1,6 @@
 package io.registrar.spi;
 
-import io.registrar.spi.internal.MasterIds;
+import io.registrar.internal.base.value.MasterIds;
 import java.util.Objects;
 import java.util.Optional;
 

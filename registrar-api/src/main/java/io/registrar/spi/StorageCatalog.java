@@ -1,6 +1,6 @@
 package io.registrar.spi;
 
-import io.registrar.spi.internal.ShownText;
+import io.registrar.internal.base.value.ShownText;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,8 +1,8 @@
 package io.registrar.spi;
 
-import io.registrar.spi.internal.PathText;
-import io.registrar.spi.internal.ShownText;
-import io.registrar.spi.internal.UseOtherOptionException;
+import io.registrar.internal.base.option.UseOtherOptionException;
+import io.registrar.internal.base.value.PathText;
+import io.registrar.internal.base.value.ShownText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;

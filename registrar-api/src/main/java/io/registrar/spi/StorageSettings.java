@@ -1,6 +1,6 @@
 package io.registrar.spi;
 
-import io.registrar.spi.internal.OptionNames;
+import io.registrar.internal.base.option.OptionNames;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

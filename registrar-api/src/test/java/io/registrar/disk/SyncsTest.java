@@ -2,10 +2,10 @@ package io.registrar.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.disk.internal.OwnerOnly;
-import io.registrar.disk.internal.PendingFile;
 import io.registrar.fixture.disk.WatchedDisk;
-import io.registrar.internal.SyncedFiles;
+import io.registrar.internal.base.disk.OwnerOnly;
+import io.registrar.internal.base.disk.PendingFile;
+import io.registrar.internal.base.disk.SyncedFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

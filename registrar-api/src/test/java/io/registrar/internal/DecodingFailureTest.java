@@ -3,6 +3,7 @@ package io.registrar.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.registrar.internal.base.message.Causes;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
-import io.registrar.internal.ContextLoader;
+import io.registrar.internal.base.thread.ContextLoader;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.Codec;
 import io.registrar.record.RecordType;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.internal.base.value.MasterIds;
 import io.registrar.leader.internal.StarterHooks;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.UnavailableException;
-import io.registrar.spi.internal.MasterIds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

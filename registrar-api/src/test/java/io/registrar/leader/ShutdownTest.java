@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistryMove;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.disk.internal.PendingFile;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.disk.PendingFile;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Batch;

@@ -10,7 +10,7 @@ import io.registrar.Principal;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.Sha256;
+import io.registrar.internal.base.value.Sha256;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.AgentInfo;

@@ -1,6 +1,6 @@
 package io.registrar.tck;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 import java.util.concurrent.Callable;

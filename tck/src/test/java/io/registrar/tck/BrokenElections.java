@@ -1,6 +1,6 @@
 package io.registrar.tck;
 
-import io.registrar.disk.internal.OwnerFile;
+import io.registrar.internal.base.disk.OwnerFile;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;

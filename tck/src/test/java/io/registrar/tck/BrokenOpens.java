@@ -1,6 +1,6 @@
 package io.registrar.tck;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.PlainStorageProvider;

@@ -1,6 +1,6 @@
 package io.registrar.jdbc.internal;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;

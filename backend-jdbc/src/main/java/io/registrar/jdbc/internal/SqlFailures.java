@@ -1,7 +1,7 @@
 package io.registrar.jdbc.internal;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.DamageAdvice;
+import io.registrar.internal.base.backend.DamageAdvice;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RecordKey;

@@ -1,8 +1,8 @@
 package io.registrar.jdbc.internal;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;

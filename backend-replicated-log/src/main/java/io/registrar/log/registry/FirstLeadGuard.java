@@ -1,6 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.MemberAddress;

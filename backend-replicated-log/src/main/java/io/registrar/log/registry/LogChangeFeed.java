@@ -1,6 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.internal.CallGate;
+import io.registrar.internal.base.backend.CallGate;
 import io.registrar.log.internal.port.PendingCall;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ClosedException;

@@ -1,9 +1,9 @@
 package io.registrar.log.registry;
 
-import static io.registrar.spi.internal.OptionNames.spell;
+import static io.registrar.internal.base.option.OptionNames.spell;
 import static java.util.stream.Collectors.joining;
 
-import io.registrar.disk.internal.Presence;
+import io.registrar.internal.base.disk.Presence;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.StorageSettings;

@@ -1,7 +1,7 @@
 package io.registrar.log.registry;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.Mutex;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Mutex;
 import io.registrar.log.internal.port.HeldEntries;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.ClosedException;

@@ -1,6 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.internal.AbstractSnapshot;
+import io.registrar.internal.base.backend.AbstractSnapshot;
 import io.registrar.log.internal.port.LogClient;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.ClosedException;

@@ -1,9 +1,9 @@
 package io.registrar.log.registry;
 
-import static io.registrar.spi.internal.OptionNames.spell;
+import static io.registrar.internal.base.option.OptionNames.spell;
 
-import io.registrar.disk.internal.Presence;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.disk.Presence;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.log.internal.LogFactory;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import io.registrar.log.internal.port.LogMember;

@@ -1,6 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.ThrottledLog;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.MembershipAdmin.MemberReport;

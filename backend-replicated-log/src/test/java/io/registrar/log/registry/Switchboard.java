@@ -1,6 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.registrar.disk.internal.NamedFiles;
-import io.registrar.disk.internal.OwnerOnly;
-import io.registrar.disk.internal.SavedText;
+import io.registrar.internal.base.disk.NamedFiles;
+import io.registrar.internal.base.disk.OwnerOnly;
+import io.registrar.internal.base.disk.SavedText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

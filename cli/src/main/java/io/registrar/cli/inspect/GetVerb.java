@@ -3,7 +3,7 @@ package io.registrar.cli.inspect;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.OutputForm;
-import io.registrar.disk.internal.PendingFile;
+import io.registrar.internal.base.disk.PendingFile;
 import io.registrar.record.Digest;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;

@@ -4,7 +4,7 @@ import io.registrar.RegistryCheck;
 import io.registrar.RegistryHead;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.internal.DamageAdvice;
+import io.registrar.internal.base.backend.DamageAdvice;
 import io.registrar.snapshot.Selection;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.StorageCatalog;

@@ -2,7 +2,7 @@ package io.registrar.cli.inspect;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.snapshot.Selection;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;

@@ -3,7 +3,7 @@ package io.registrar.cli.log;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.VerbGroup;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.log.internal.LogFactory;
 import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
 import io.registrar.cli.Verb;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.log.internal.LogFactory;
 import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;

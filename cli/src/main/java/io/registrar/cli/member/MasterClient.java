@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.cli.CannotRunException;
 import io.registrar.internal.MasterUrls;
-import io.registrar.internal.SchemeMismatchException;
+import io.registrar.internal.base.net.SchemeMismatchException;
 import io.registrar.internal.login.MasterAccess;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package io.registrar.cli.member;
 
-import static io.registrar.internal.SchemeMismatchException.OR_THE_LOGS_PORT;
+import static io.registrar.internal.base.net.SchemeMismatchException.OR_THE_LOGS_PORT;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.SchemeMismatchException;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.net.SchemeMismatchException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;

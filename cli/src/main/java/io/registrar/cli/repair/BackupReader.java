@@ -2,7 +2,7 @@ package io.registrar.cli.repair;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.inspect.Cells;
-import io.registrar.disk.internal.NamedFiles;
+import io.registrar.internal.base.disk.NamedFiles;
 import io.registrar.internal.header.HeaderMigration;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.snapshot.Selection;

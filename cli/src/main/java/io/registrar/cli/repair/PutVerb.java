@@ -1,7 +1,7 @@
 package io.registrar.cli.repair;
 
 import io.registrar.cli.CannotRunException;
-import io.registrar.disk.internal.NamedFiles;
+import io.registrar.internal.base.disk.NamedFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -3,7 +3,7 @@ package io.registrar.cli.repair;
 import io.registrar.Progress;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.member.MasterClient;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.internal.header.HeaderMigration;
 import io.registrar.record.MigrationNote;
 import io.registrar.snapshot.SnapshotFile;

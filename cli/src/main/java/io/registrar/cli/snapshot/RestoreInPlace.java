@@ -6,7 +6,7 @@ import io.registrar.RegistryImport;
 import io.registrar.RegistryState;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.RegistryLocation;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.move.Overwrite;
 import io.registrar.snapshot.SnapshotFile;

@@ -2,8 +2,8 @@ package io.registrar.cli.tck;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.disk.internal.NamedFiles;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.disk.NamedFiles;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.tck.report.TckReport;

@@ -2,7 +2,7 @@ package io.registrar.cli.tck;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.io.PrintWriter;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.platform.engine.FilterResult;

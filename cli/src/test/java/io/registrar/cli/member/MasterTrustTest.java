@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.SingleVerb;
 import io.registrar.fixture.https.HttpsStub;
-import io.registrar.internal.login.Pem;
+import io.registrar.internal.base.net.Pem;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.registrar.shedlock;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.leader.LeaderElector;
 import java.time.Duration;
 import java.time.InstantSource;

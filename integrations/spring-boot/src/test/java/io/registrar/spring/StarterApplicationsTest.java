@@ -2,8 +2,8 @@ package io.registrar.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.internal.base.value.MasterIds;
 import io.registrar.spi.Candidate;
-import io.registrar.spi.internal.MasterIds;
 import io.registrar.spring.internal.OwnApplication;
 import io.registrar.spring.internal.RegistrarProperties;
 import java.util.Optional;

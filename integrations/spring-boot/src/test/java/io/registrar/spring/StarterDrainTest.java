@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderHealth;

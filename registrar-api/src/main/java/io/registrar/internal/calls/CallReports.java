@@ -1,6 +1,6 @@
 package io.registrar.internal.calls;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.registrar.internal.calls;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.OutOfMemory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.registrar.internal.calls;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;

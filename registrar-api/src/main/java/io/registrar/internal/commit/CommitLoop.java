@@ -1,8 +1,8 @@
 package io.registrar.internal.commit;
 
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.calls.ForeignCall;

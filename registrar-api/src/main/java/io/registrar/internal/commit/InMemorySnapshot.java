@@ -1,6 +1,6 @@
 package io.registrar.internal.commit;
 
-import io.registrar.internal.AbstractSnapshot;
+import io.registrar.internal.base.backend.AbstractSnapshot;
 import io.registrar.record.Registry;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Header;

@@ -4,7 +4,7 @@ import io.registrar.RegistrarException;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarObserver.BatchReport;
 import io.registrar.RegistrarObserver.Failure;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.outcome.Callbacks;

@@ -2,7 +2,7 @@ package io.registrar.internal.commit;
 
 import io.registrar.RegistryMovedException;
 import io.registrar.Termination;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.internal.standing.Ending;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.IncompatibleException;

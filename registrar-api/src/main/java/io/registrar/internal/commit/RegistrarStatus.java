@@ -1,8 +1,8 @@
 package io.registrar.internal.commit;
 
 import io.registrar.Termination;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.internal.calls.CallWatcher;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.outcome.OutcomeFuture;

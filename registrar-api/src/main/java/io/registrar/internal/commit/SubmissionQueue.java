@@ -1,6 +1,6 @@
 package io.registrar.internal.commit;
 
-import io.registrar.internal.Patience;
+import io.registrar.internal.base.thread.Patience;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;

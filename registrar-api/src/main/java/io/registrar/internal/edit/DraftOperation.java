@@ -3,7 +3,7 @@ package io.registrar.internal.edit;
 import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.util.Map;
 import org.slf4j.MDC;
 

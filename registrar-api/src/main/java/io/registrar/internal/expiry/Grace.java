@@ -1,6 +1,6 @@
 package io.registrar.internal.expiry;
 
-import io.registrar.internal.time.Millis;
+import io.registrar.internal.base.value.Millis;
 import java.time.Duration;
 
 /**

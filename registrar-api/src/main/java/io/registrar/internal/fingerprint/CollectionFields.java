@@ -1,6 +1,6 @@
 package io.registrar.internal.fingerprint;
 
-import io.registrar.internal.LibraryClasses;
+import io.registrar.internal.base.library.LibraryClasses;
 import io.registrar.internal.fingerprint.RequestFields.Part;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,6 @@
 package io.registrar.internal.fingerprint;
 
-import io.registrar.internal.Sha256;
+import io.registrar.internal.base.value.Sha256;
 import io.registrar.spi.MalformedTextException;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package io.registrar.internal.follow;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.base.message.DeduplicatedWarning;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;

@@ -1,6 +1,6 @@
 package io.registrar.internal.follow;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;

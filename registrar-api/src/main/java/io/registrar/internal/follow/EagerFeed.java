@@ -1,7 +1,7 @@
 package io.registrar.internal.follow;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;

@@ -1,6 +1,6 @@
 package io.registrar.internal.follow;
 
-import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.base.message.DeduplicatedWarning;
 import io.registrar.internal.recovery.VerifyingReader;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;

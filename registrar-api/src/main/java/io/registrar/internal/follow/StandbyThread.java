@@ -1,6 +1,6 @@
 package io.registrar.internal.follow;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.spi.support.Deadline;

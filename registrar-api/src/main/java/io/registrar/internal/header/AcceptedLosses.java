@@ -1,7 +1,7 @@
 package io.registrar.internal.header;
 
 import io.registrar.RegistryLoss;
-import io.registrar.internal.Formats;
+import io.registrar.internal.base.value.Formats;
 import io.registrar.spi.Floor;
 import java.util.Collections;
 import java.util.Comparator;

@@ -10,7 +10,7 @@ import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
 import io.registrar.Termination;
 import io.registrar.UpgradeStatus;
-import io.registrar.internal.ContextLoader;
+import io.registrar.internal.base.thread.ContextLoader;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.commit.CommitPath;
 import io.registrar.internal.edit.DraftOperation;

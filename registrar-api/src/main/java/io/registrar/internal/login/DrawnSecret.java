@@ -1,6 +1,6 @@
 package io.registrar.internal.login;
 
-import io.registrar.internal.Sha256;
+import io.registrar.internal.base.value.Sha256;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;

@@ -1,5 +1,6 @@
 package io.registrar.internal.login;
 
+import io.registrar.internal.base.net.Pem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -5,7 +5,7 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistryMovedException;
 import io.registrar.Termination;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.util.Locale;
 
 /**

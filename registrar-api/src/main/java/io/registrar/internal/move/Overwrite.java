@@ -2,7 +2,7 @@ package io.registrar.internal.move;
 
 import io.registrar.RegistryLoss;
 import io.registrar.RegistryState;
-import io.registrar.internal.Formats;
+import io.registrar.internal.base.value.Formats;
 import io.registrar.internal.edit.Tokens;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.spi.Batch;

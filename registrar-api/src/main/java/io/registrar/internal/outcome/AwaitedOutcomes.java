@@ -1,8 +1,8 @@
 package io.registrar.internal.outcome;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.OutOfMemory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package io.registrar.internal.outcome;
 
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.calls.ForeignCalls;

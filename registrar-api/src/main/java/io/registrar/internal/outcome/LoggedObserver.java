@@ -1,7 +1,7 @@
 package io.registrar.internal.outcome;
 
 import io.registrar.RegistrarObserver;
-import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.base.message.DeduplicatedWarning;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.registrar.internal.outcome;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Patience;
+import io.registrar.internal.base.thread.Patience;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.registrar.internal.outcome;
 
-import io.registrar.internal.Patience;
+import io.registrar.internal.base.thread.Patience;
 import io.registrar.internal.calls.ForeignCalls;
 import java.util.concurrent.locks.ReentrantLock;
 

@@ -1,8 +1,8 @@
 package io.registrar.internal.recovery;
 
+import io.registrar.internal.base.value.MasterIds;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Records;
-import io.registrar.spi.internal.MasterIds;
 import java.util.Optional;
 
 /**

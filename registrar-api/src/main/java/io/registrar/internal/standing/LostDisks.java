@@ -1,6 +1,6 @@
 package io.registrar.internal.standing;
 
-import io.registrar.internal.LostDiskWords;
+import io.registrar.internal.base.backend.LostDiskWords;
 import java.util.List;
 
 /** Recognises and ranks the warnings that begin with the {@link LostDiskWords}. */

@@ -1,5 +1,6 @@
 package io.registrar.internal.time;
 
+import io.registrar.internal.base.value.Millis;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -2,6 +2,7 @@ package io.registrar.internal.time;
 
 import io.registrar.Ages;
 import io.registrar.Refusal;
+import io.registrar.internal.base.value.Millis;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.record.Records;

@@ -1,5 +1,6 @@
 package io.registrar.internal.time;
 
+import io.registrar.internal.base.value.Millis;
 import io.registrar.internal.time.Cutoff.Bound;
 import io.registrar.internal.time.Interval.Trust;
 import java.time.Duration;

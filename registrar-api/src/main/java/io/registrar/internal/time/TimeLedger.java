@@ -1,5 +1,6 @@
 package io.registrar.internal.time;
 
+import io.registrar.internal.base.value.Millis;
 import io.registrar.internal.time.Interval.Trust;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;

@@ -2,7 +2,8 @@ package io.registrar.internal.time;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.Ages;
-import io.registrar.internal.Mutex;
+import io.registrar.internal.base.thread.Mutex;
+import io.registrar.internal.base.value.Millis;
 import io.registrar.internal.time.Interval.Trust;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.registrar.internal.witness;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.Witness;
-import io.registrar.disk.internal.DirectoryHandle;
-import io.registrar.disk.internal.OpenedDirectory;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.disk.DirectoryHandle;
+import io.registrar.internal.base.disk.OpenedDirectory;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;

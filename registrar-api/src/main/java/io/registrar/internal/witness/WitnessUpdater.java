@@ -2,11 +2,11 @@ package io.registrar.internal.witness;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
-import io.registrar.disk.internal.Denials;
-import io.registrar.disk.internal.DeniedFileException;
-import io.registrar.internal.Causes;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.base.disk.Denials;
+import io.registrar.internal.base.disk.DeniedFileException;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.message.DeduplicatedWarning;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.record.Registry;

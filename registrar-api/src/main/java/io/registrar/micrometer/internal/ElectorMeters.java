@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.registrar.Registrar;
 import io.registrar.UpgradeStatus;
-import io.registrar.internal.LibraryVersion;
+import io.registrar.internal.base.library.LibraryVersion;
 import io.registrar.internal.expiry.Overdue;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.LeaderElector;

@@ -1,8 +1,8 @@
 package io.registrar.spi.support;
 
-import io.registrar.disk.internal.HeldException;
-import io.registrar.disk.internal.LockWatch;
-import io.registrar.disk.internal.OwnerFile;
+import io.registrar.internal.base.disk.HeldException;
+import io.registrar.internal.base.disk.LockWatch;
+import io.registrar.internal.base.disk.OwnerFile;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;

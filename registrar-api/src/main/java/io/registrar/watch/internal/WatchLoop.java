@@ -1,7 +1,7 @@
 package io.registrar.watch.internal;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.SurvivingTask;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.SurvivingTask;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.record.Records;

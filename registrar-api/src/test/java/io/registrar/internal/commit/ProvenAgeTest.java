@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.fixture.junit.ThisRun;
-import io.registrar.internal.Patience;
+import io.registrar.internal.base.thread.Patience;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.memory.InMemoryStorage;

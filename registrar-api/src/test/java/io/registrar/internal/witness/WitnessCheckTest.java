@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.RegistryLoss;
 import io.registrar.RegistryState;
 import io.registrar.Witness;
-import io.registrar.disk.internal.Denials;
+import io.registrar.internal.base.disk.Denials;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Witness;
-import io.registrar.disk.internal.DirectoryHandle;
+import io.registrar.internal.base.disk.DirectoryHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.locks.Lock;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.RegistryEdit;
 import io.registrar.Witness;
-import io.registrar.disk.internal.Directories;
+import io.registrar.internal.base.disk.Directories;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;

@@ -1,6 +1,6 @@
 package io.registrar.tck.fault;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.tck.fault.internal.TooLate;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.registrar.tck.fault;
 
-import io.registrar.disk.internal.Directories;
+import io.registrar.internal.base.disk.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.registrar.tck.history;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.tck.fault.internal.MachineLoad;

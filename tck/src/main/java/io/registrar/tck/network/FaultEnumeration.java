@@ -1,6 +1,6 @@
 package io.registrar.tck.network;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.tck.Faults;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.internal.MachineTooBusy;

@@ -1,7 +1,7 @@
 package io.registrar.tck.plain;
 
-import io.registrar.disk.internal.HeldException;
-import io.registrar.disk.internal.OwnerFile;
+import io.registrar.internal.base.disk.HeldException;
+import io.registrar.internal.base.disk.OwnerFile;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Election;

@@ -1,6 +1,6 @@
 package io.registrar.tck.wire;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;

@@ -1,6 +1,6 @@
 package io.registrar.tck.wire;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.support.Deadline;
 import io.registrar.tck.wire.WireMessage.Get;
 import io.registrar.tck.wire.WireMessage.Page;

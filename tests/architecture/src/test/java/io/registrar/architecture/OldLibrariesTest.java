@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.checkout.Checkout;
-import io.registrar.internal.Library;
+import io.registrar.internal.base.library.Library;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;

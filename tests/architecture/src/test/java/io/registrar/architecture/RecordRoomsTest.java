@@ -36,9 +36,9 @@ class RecordRoomsTest {
           .onlyDependOnClassesThat(
               resideInAnyPackage(
                       JSON, "com.fasterxml.jackson..", "java..", "org.jspecify..", "org.slf4j")
-                  .or(name("io.registrar.internal.Library"))
-                  .or(name("io.registrar.internal.Causes"))
-                  .or(name("io.registrar.internal.LibraryClasses"))
+                  .or(name("io.registrar.internal.base.library.Library"))
+                  .or(name("io.registrar.internal.base.message.Causes"))
+                  .or(name("io.registrar.internal.base.library.LibraryClasses"))
                   .or(name("io.registrar.internal.LossyReadException")));
 
   @ArchTest

@@ -4,7 +4,7 @@ import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;

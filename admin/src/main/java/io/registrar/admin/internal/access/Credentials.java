@@ -1,7 +1,7 @@
 package io.registrar.admin.internal.access;
 
-import io.registrar.disk.internal.SavedText;
 import io.registrar.internal.Role;
+import io.registrar.internal.base.disk.SavedText;
 import io.registrar.internal.login.Login;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.registrar.admin.internal.access;
 
-import io.registrar.internal.WatchedFiles;
+import io.registrar.internal.base.net.WatchedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.registrar.admin.internal.access;
 
-import io.registrar.internal.TlsMaterial;
-import io.registrar.internal.WatchedFiles;
+import io.registrar.internal.base.net.TlsMaterial;
+import io.registrar.internal.base.net.WatchedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;

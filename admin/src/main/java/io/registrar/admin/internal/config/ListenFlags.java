@@ -1,9 +1,9 @@
 package io.registrar.admin.internal.config;
 
-import io.registrar.internal.OwnNameAddress;
+import io.registrar.internal.base.net.OwnNameAddress;
+import io.registrar.internal.base.option.OptionTexts;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
-import io.registrar.spi.internal.OptionTexts;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;

@@ -1,10 +1,10 @@
 package io.registrar.admin.internal.config;
 
-import io.registrar.internal.GarbledPaths;
-import io.registrar.internal.OddPaths;
+import io.registrar.internal.base.option.OptionTexts;
+import io.registrar.internal.base.path.GarbledPaths;
+import io.registrar.internal.base.path.OddPaths;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.spi.StorageOption;
-import io.registrar.spi.internal.OptionTexts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

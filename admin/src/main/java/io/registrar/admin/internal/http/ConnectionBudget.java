@@ -1,8 +1,8 @@
 package io.registrar.admin.internal.http;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.registrar.internal.GarbledPaths;
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.ThrottledLog;
+import io.registrar.internal.base.path.GarbledPaths;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.registrar.admin.internal.http;
 
 import io.registrar.admin.internal.access.TlsFiles;
-import io.registrar.internal.TlsMaterial;
-import io.registrar.internal.login.Pem;
+import io.registrar.internal.base.net.Pem;
+import io.registrar.internal.base.net.TlsMaterial;
 import java.security.KeyStore;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.util.ssl.SslContextFactory;

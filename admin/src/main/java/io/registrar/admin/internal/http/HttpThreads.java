@@ -1,6 +1,6 @@
 package io.registrar.admin.internal.http;
 
-import io.registrar.internal.ContextLoader;
+import io.registrar.internal.base.thread.ContextLoader;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 

@@ -3,7 +3,7 @@ package io.registrar.admin.internal.http;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
-import io.registrar.internal.UrlSecrets;
+import io.registrar.internal.base.message.UrlSecrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,8 +2,8 @@ package io.registrar.admin.internal.http;
 
 import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.TlsFiles;
-import io.registrar.internal.Causes;
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.message.ThrottledLog;
 import java.time.Duration;
 import java.time.Instant;
 import org.eclipse.jetty.http.HttpHeader;

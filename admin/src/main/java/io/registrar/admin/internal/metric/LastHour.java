@@ -2,7 +2,7 @@ package io.registrar.admin.internal.metric;
 
 import io.registrar.Registrar;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.Registry;

@@ -1,7 +1,7 @@
 package io.registrar.admin.internal.repair;
 
 import io.registrar.Refusal;
-import io.registrar.disk.internal.SavedText;
+import io.registrar.internal.base.disk.SavedText;
 import io.registrar.spi.RecordKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

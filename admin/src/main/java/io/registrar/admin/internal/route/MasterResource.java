@@ -16,7 +16,7 @@ import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.admin.internal.state.StorageInfo;
-import io.registrar.internal.LibraryVersion;
+import io.registrar.internal.base.library.LibraryVersion;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.net.URI;

@@ -13,7 +13,7 @@ import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.http.StreamedBody;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
-import io.registrar.internal.DamageAdvice;
+import io.registrar.internal.base.backend.DamageAdvice;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.record.Records;

@@ -12,7 +12,7 @@ import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
-import io.registrar.internal.LibraryVersion;
+import io.registrar.internal.base.library.LibraryVersion;
 import io.registrar.internal.expiry.Overdue;
 import io.registrar.internal.leading.LeadingRegistrar;
 import io.registrar.leader.LeaderElector;

@@ -1,10 +1,10 @@
 package io.registrar.admin.internal.state;
 
 import io.registrar.Registrar;
-import io.registrar.disk.internal.NamedFiles;
-import io.registrar.disk.internal.NewNames;
-import io.registrar.disk.internal.OwnerOnly;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.disk.NamedFiles;
+import io.registrar.internal.base.disk.NewNames;
+import io.registrar.internal.base.disk.OwnerOnly;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.Registry;

@@ -2,7 +2,7 @@ package io.registrar.admin.internal.state;
 
 import io.registrar.Registrar;
 import io.registrar.admin.internal.config.RetentionFlags;
-import io.registrar.disk.internal.NamedFiles;
+import io.registrar.internal.base.disk.NamedFiles;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.snapshot.ScheduledBackups;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.watch.internal.LatestRegistry.State;
 import io.registrar.watch.internal.WatchPosition;
 import java.io.BufferedOutputStream;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.admin.internal.config.AccessFlags;
 import io.registrar.internal.Role;
+import io.registrar.internal.base.option.OptionTexts;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
-import io.registrar.spi.internal.OptionTexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

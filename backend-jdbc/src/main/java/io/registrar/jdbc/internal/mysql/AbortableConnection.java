@@ -1,6 +1,6 @@
 package io.registrar.jdbc.internal.mysql;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

@@ -2,7 +2,7 @@ package io.registrar.jdbc.internal.mysql;
 
 import static io.registrar.jdbc.internal.mysql.MySqlRecords.literal;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.JournalRing;
 import io.registrar.jdbc.internal.SqlRecords;

@@ -1,7 +1,7 @@
 package io.registrar.jdbc.internal.mysql;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.UnfitServerException;

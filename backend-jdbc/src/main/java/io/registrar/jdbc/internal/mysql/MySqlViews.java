@@ -1,6 +1,6 @@
 package io.registrar.jdbc.internal.mysql;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.SqlScripts;
 import java.sql.SQLException;

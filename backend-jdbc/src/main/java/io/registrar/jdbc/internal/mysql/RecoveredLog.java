@@ -1,6 +1,6 @@
 package io.registrar.jdbc.internal.mysql;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

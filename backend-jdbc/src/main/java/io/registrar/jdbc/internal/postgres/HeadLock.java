@@ -1,6 +1,6 @@
 package io.registrar.jdbc.internal.postgres;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.SqlFailures;

@@ -1,7 +1,7 @@
 package io.registrar.leveldb.internal.javaengine;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import java.io.Closeable;
 import java.io.File;
 import java.util.List;

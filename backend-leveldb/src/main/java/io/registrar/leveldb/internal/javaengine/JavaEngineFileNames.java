@@ -1,6 +1,6 @@
 package io.registrar.leveldb.internal.javaengine;
 
-import io.registrar.internal.SyncedFiles;
+import io.registrar.internal.base.disk.SyncedFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

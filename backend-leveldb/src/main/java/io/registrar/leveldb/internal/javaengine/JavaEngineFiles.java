@@ -1,7 +1,7 @@
 package io.registrar.leveldb.internal.javaengine;
 
-import io.registrar.disk.internal.FileErrors;
-import io.registrar.disk.internal.Presence;
+import io.registrar.internal.base.disk.FileErrors;
+import io.registrar.internal.base.disk.Presence;
 import java.io.Closeable;
 import java.io.File;
 import java.io.FileInputStream;

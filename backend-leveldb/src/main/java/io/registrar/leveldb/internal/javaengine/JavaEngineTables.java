@@ -1,6 +1,6 @@
 package io.registrar.leveldb.internal.javaengine;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.io.Closeable;
 import java.io.File;
 import java.io.FileNotFoundException;

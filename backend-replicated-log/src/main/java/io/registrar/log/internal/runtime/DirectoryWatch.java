@@ -1,6 +1,6 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.disk.internal.OpenedDirectory;
+import io.registrar.internal.base.disk.OpenedDirectory;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.spi.support.Deadline;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.log.internal.consensus.Replica;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.step.Damage;

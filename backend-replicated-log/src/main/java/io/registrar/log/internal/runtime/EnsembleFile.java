@@ -1,8 +1,8 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.disk.internal.DirectoryHandle;
-import io.registrar.disk.internal.FileErrors;
-import io.registrar.disk.internal.OpenedDirectory;
+import io.registrar.internal.base.disk.DirectoryHandle;
+import io.registrar.internal.base.disk.FileErrors;
+import io.registrar.internal.base.disk.OpenedDirectory;
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.MemberAddress;

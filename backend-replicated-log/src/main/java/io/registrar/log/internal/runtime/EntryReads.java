@@ -1,6 +1,6 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.disk.internal.EmptiedFile;
+import io.registrar.internal.base.backend.EmptiedFile;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.port.HeldEntries;

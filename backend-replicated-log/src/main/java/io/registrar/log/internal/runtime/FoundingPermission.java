@@ -1,8 +1,8 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.disk.internal.Denials;
-import io.registrar.disk.internal.Presence;
+import io.registrar.internal.base.disk.Denials;
+import io.registrar.internal.base.disk.Presence;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.port.LogPaths;
 import io.registrar.log.internal.storage.LogInspector;

@@ -1,7 +1,7 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.disk.internal.Presence;
-import io.registrar.internal.GarbledPaths;
+import io.registrar.internal.base.disk.Presence;
+import io.registrar.internal.base.path.GarbledPaths;
 import io.registrar.log.internal.consensus.step.RandomSource;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.port.AddressBook;

@@ -2,7 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import static java.util.stream.Collectors.joining;
 
-import io.registrar.internal.LostDiskWords;
+import io.registrar.internal.base.backend.LostDiskWords;
 import io.registrar.log.internal.consensus.step.VoterDisks.Loss;
 import io.registrar.log.paxos.MemberId;
 import java.util.List;

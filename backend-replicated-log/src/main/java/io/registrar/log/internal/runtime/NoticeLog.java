@@ -1,6 +1,6 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.ThrottledLog;
 import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.ReplicaEvent.Notice;
 import io.registrar.log.internal.consensus.step.ReplicaEvent.Noticed;

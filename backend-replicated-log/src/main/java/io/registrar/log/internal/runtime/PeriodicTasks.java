@@ -1,7 +1,7 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.SurvivingTask;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.SurvivingTask;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;

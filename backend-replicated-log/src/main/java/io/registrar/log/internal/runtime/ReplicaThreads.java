@@ -1,9 +1,9 @@
 package io.registrar.log.internal.runtime;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Causes;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;

@@ -1,7 +1,7 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.SurvivingTask;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.SurvivingTask;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.ThrottledLog;
 import io.registrar.log.internal.transport.PeerState;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;

@@ -1,9 +1,9 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.disk.internal.Denials;
-import io.registrar.disk.internal.Presence;
-import io.registrar.internal.SyncedFiles;
+import io.registrar.internal.base.disk.Denials;
+import io.registrar.internal.base.disk.Presence;
+import io.registrar.internal.base.disk.SyncedFiles;
 import io.registrar.log.internal.consensus.ForcedRecovery;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.RandomSource;

@@ -1,7 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.disk.internal.Denials;
+import io.registrar.internal.base.disk.Denials;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.port.IncompatibleStoreException;

@@ -1,6 +1,6 @@
 package io.registrar.log.internal.storage;
 
-import io.registrar.disk.internal.EmptiedFile;
+import io.registrar.internal.base.backend.EmptiedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.registrar.log.internal.storage;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.disk.internal.Denials;
-import io.registrar.disk.internal.DirectoryHandle;
-import io.registrar.disk.internal.LockWatch;
-import io.registrar.disk.internal.OpenedDirectory;
-import io.registrar.disk.internal.OwnerOnly;
-import io.registrar.disk.internal.Presence;
+import io.registrar.internal.base.disk.Denials;
+import io.registrar.internal.base.disk.DirectoryHandle;
+import io.registrar.internal.base.disk.LockWatch;
+import io.registrar.internal.base.disk.OpenedDirectory;
+import io.registrar.internal.base.disk.OwnerOnly;
+import io.registrar.internal.base.disk.Presence;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.registrar.log.internal.storage;
 
-import io.registrar.disk.internal.Presence;
+import io.registrar.internal.base.disk.Presence;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import io.registrar.log.internal.port.StoreInUseException;
 import java.io.IOException;

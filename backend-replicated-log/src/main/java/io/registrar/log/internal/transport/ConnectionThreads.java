@@ -1,6 +1,6 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;

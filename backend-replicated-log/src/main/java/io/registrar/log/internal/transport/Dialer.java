@@ -1,7 +1,7 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.SurvivingTask;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.SurvivingTask;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;

@@ -1,9 +1,9 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.SurvivingTask;
-import io.registrar.internal.ThisMachine;
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.message.ThrottledLog;
+import io.registrar.internal.base.net.ThisMachine;
+import io.registrar.internal.base.thread.SurvivingTask;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

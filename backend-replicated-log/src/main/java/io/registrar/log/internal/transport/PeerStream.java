@@ -1,6 +1,6 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 import java.time.Duration;

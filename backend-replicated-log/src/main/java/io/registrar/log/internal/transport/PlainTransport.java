@@ -1,6 +1,6 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.ThrottledLog;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.TlsMaterial;
+import io.registrar.internal.base.net.TlsMaterial;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;

@@ -1,6 +1,6 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.internal.port.LogClient;

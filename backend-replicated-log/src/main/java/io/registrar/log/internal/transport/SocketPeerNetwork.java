@@ -1,7 +1,7 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.ThisMachine;
+import io.registrar.internal.base.net.ThisMachine;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.paxos.Bytes;

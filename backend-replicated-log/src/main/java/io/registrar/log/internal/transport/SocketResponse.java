@@ -1,6 +1,6 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.internal.port.LogClient;

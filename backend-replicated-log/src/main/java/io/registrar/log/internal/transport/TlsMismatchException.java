@@ -1,7 +1,7 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.SchemeMismatchException;
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.ThrottledLog;
+import io.registrar.internal.base.net.SchemeMismatchException;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLException;

@@ -1,9 +1,9 @@
 package io.registrar.log.internal.transport;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.ThrottledLog;
-import io.registrar.internal.TlsMaterial;
-import io.registrar.internal.WatchedFiles;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.message.ThrottledLog;
+import io.registrar.internal.base.net.TlsMaterial;
+import io.registrar.internal.base.net.WatchedFiles;
 import io.registrar.log.net.Security;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.registrar.disk.internal.EmptiedFile;
+import io.registrar.internal.base.backend.EmptiedFile;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.port.HeldEntries;
 import io.registrar.log.paxos.Bytes;

@@ -2,7 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import static io.registrar.log.internal.runtime.SyncRules.require;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import java.io.IOException;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.ExecutionException;

@@ -2,8 +2,8 @@ package io.registrar.log.internal.storage;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.disk.internal.OwnerFile;
 import io.registrar.fixture.disk.WatchedDisk;
+import io.registrar.internal.base.disk.OwnerFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.registrar.log.internal.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.disk.internal.Denials;
 import io.registrar.fixture.disk.AsOnWindows;
+import io.registrar.internal.base.disk.Denials;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.FileSystemException;

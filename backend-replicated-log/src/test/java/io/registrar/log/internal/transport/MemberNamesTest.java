@@ -3,7 +3,7 @@ package io.registrar.log.internal.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.https.HttpsStub;
-import io.registrar.internal.PemReader;
+import io.registrar.internal.base.net.PemReader;
 import io.registrar.log.paxos.MemberId;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.fixture.tls.CertificateAuthority.Issued;
-import io.registrar.internal.TlsMaterial;
+import io.registrar.internal.base.net.TlsMaterial;
 import io.registrar.log.LogCapture;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.net.Security;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchIOException;
 
 import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.fixture.tls.CertificateAuthority.Issued;
-import io.registrar.internal.TlsMaterial;
+import io.registrar.internal.base.net.TlsMaterial;
 import io.registrar.log.net.Security;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.tck.fault.Deadline;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.Module;
 import io.registrar.Refusal;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;

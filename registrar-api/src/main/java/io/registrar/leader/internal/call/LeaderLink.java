@@ -1,6 +1,6 @@
 package io.registrar.leader.internal.call;
 
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.call.CallMessage.Reply;
 import io.registrar.leader.internal.call.CallMessage.Request;

@@ -1,6 +1,6 @@
 package io.registrar.leader.internal.candidacy;
 
-import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.base.message.DeduplicatedWarning;
 import io.registrar.leader.internal.state.ElectorSettings;
 import io.registrar.leader.internal.storage.Candidates;
 import io.registrar.leader.internal.storage.CurrentStorage;

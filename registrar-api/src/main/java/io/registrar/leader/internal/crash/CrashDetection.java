@@ -1,10 +1,10 @@
 package io.registrar.leader.internal.crash;
 
 import io.registrar.Registrar;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OwnNameAddress;
-import io.registrar.internal.SurvivingTask;
-import io.registrar.internal.ThisMachine;
+import io.registrar.internal.base.net.OwnNameAddress;
+import io.registrar.internal.base.net.ThisMachine;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.SurvivingTask;
 import io.registrar.record.Records;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;

@@ -1,6 +1,6 @@
 package io.registrar.leader.internal.crash;
 
-import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.base.message.DeduplicatedWarning;
 import io.registrar.leader.internal.crash.Suspicion.Finding;
 import io.registrar.leader.internal.crash.Suspicion.Plain;
 import io.registrar.leader.internal.crash.Suspicion.Reached;

@@ -1,8 +1,8 @@
 package io.registrar.leader.internal.crash;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.SurvivingTask;
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.ThrottledLog;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.SurvivingTask;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.io.Closeable;

@@ -1,6 +1,6 @@
 package io.registrar.leader.internal.crash;
 
-import io.registrar.internal.ThrottledLog;
+import io.registrar.internal.base.message.ThrottledLog;
 import io.registrar.spi.support.Uninterruptibly;
 import java.io.Closeable;
 import java.io.IOException;

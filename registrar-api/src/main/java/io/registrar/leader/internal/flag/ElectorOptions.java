@@ -1,5 +1,7 @@
 package io.registrar.leader.internal.flag;
 
+import io.registrar.internal.base.option.OptionNames;
+import io.registrar.internal.base.option.OptionTexts;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.internal.crash.CrashAddress;
@@ -7,8 +9,6 @@ import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageOption;
-import io.registrar.spi.internal.OptionNames;
-import io.registrar.spi.internal.OptionTexts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.registrar.leader.internal.flag;
 
 import io.registrar.disk.internal.FlagLine;
 import io.registrar.disk.internal.RepeatedFlag;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.spi.StorageOption;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

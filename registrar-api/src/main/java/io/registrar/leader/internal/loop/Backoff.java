@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.loop;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.GrowingPause;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.GrowingPause;
 import io.registrar.leader.internal.storage.OpenStorage;
 import io.registrar.leader.internal.term.EndReason;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.registrar.leader.internal.loop;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.record.Registry;

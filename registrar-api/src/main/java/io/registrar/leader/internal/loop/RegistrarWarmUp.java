@@ -5,7 +5,7 @@ import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.follow.FeedFollower;

@@ -1,8 +1,8 @@
 package io.registrar.leader.internal.state;
 
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallVerdict;
 import io.registrar.internal.calls.CallWatcher;

@@ -1,11 +1,11 @@
 package io.registrar.leader.internal.state;
 
+import io.registrar.internal.base.value.MasterIds;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.recovery.SoleApplication;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.record.MasterInfo;
-import io.registrar.spi.internal.MasterIds;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -1,9 +1,10 @@
 package io.registrar.leader.internal.storage;
 
 import io.registrar.disk.DurableNames;
-import io.registrar.internal.GarbledPaths;
-import io.registrar.internal.OddPaths;
 import io.registrar.internal.StorageLocation;
+import io.registrar.internal.base.option.OptionTexts;
+import io.registrar.internal.base.path.GarbledPaths;
+import io.registrar.internal.base.path.OddPaths;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.OptionSpelling;
@@ -13,7 +14,6 @@ import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
-import io.registrar.spi.internal.OptionTexts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

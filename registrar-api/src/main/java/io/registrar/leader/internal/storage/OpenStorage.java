@@ -4,7 +4,7 @@ import io.registrar.Progress;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.Witness;
-import io.registrar.internal.ReplaceableServer;
+import io.registrar.internal.base.backend.ReplaceableServer;
 import io.registrar.internal.header.StoredRegistry;
 import io.registrar.internal.witness.LastSeen;
 import io.registrar.internal.witness.UnfitRegistryException;

@@ -1,8 +1,8 @@
 package io.registrar.leader.internal.term;
 
-import io.registrar.internal.Causes;
-import io.registrar.internal.OutOfMemory;
-import io.registrar.internal.UnreadableLoginException;
+import io.registrar.internal.base.backend.UnreadableLoginException;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.internal.commit.RegistrarEnd;
 import io.registrar.internal.standing.Ending;
 import io.registrar.internal.standing.Ending.Remedy;

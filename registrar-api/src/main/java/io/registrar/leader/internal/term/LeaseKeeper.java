@@ -1,8 +1,8 @@
 package io.registrar.leader.internal.term;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;

@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.term;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.calls.CallSite;
 import io.registrar.internal.calls.CallSlot;
 import io.registrar.internal.leading.LeadingRegistrar;

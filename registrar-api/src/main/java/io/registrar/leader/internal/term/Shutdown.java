@@ -2,7 +2,7 @@ package io.registrar.leader.internal.term;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;

@@ -1,6 +1,6 @@
 package io.registrar.leader.internal.term;
 
-import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.base.message.DeduplicatedWarning;
 import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;

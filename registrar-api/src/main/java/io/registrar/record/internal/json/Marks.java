@@ -3,7 +3,7 @@ package io.registrar.record.internal.json;
 import static io.registrar.record.internal.json.UnusualJsonException.require;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.registrar.internal.Library;
+import io.registrar.internal.base.library.Library;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;

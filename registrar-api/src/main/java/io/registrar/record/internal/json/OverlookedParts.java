@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

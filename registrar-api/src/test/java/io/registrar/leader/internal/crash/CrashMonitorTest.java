@@ -3,7 +3,7 @@ package io.registrar.leader.internal.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;

@@ -7,7 +7,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryEdit;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.leader.LeaderListener;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

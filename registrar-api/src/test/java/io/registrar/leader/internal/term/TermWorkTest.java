@@ -9,7 +9,7 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarEndedException;
 import io.registrar.RegistryMove;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.standing.Ending;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LapsingLeases;

@@ -1,6 +1,6 @@
 package io.registrar.server.fleet;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.login.MasterAccess;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package io.registrar.server.fleet;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;

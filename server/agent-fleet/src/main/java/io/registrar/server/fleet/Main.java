@@ -1,13 +1,13 @@
 package io.registrar.server.fleet;
 
-import io.registrar.disk.internal.NamedFiles;
-import io.registrar.internal.Causes;
 import io.registrar.internal.MasterUrls;
 import io.registrar.internal.WrongArguments;
+import io.registrar.internal.base.disk.NamedFiles;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.value.PathText;
+import io.registrar.internal.base.value.ShownText;
 import io.registrar.internal.login.MasterAccess;
 import io.registrar.spi.DurationText;
-import io.registrar.spi.internal.PathText;
-import io.registrar.spi.internal.ShownText;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.registrar.server.master;
 
 import io.registrar.RecoveryException;
-import io.registrar.internal.Causes;
+import io.registrar.internal.base.message.Causes;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderEnd.Reason;
 import io.registrar.leader.internal.flag.RecordNames;

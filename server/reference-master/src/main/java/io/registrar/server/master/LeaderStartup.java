@@ -3,7 +3,7 @@ package io.registrar.server.master;
 import io.registrar.Witness;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.state.ProgramInfo;
-import io.registrar.internal.LibraryVersion;
+import io.registrar.internal.base.library.LibraryVersion;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;

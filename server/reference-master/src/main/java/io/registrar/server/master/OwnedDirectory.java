@@ -2,10 +2,10 @@ package io.registrar.server.master;
 
 import io.registrar.Witness;
 import io.registrar.disk.DurableNames;
-import io.registrar.disk.internal.Directories;
-import io.registrar.disk.internal.HeldException;
-import io.registrar.disk.internal.OpenedDirectory;
-import io.registrar.disk.internal.OwnerFile;
+import io.registrar.internal.base.disk.Directories;
+import io.registrar.internal.base.disk.HeldException;
+import io.registrar.internal.base.disk.OpenedDirectory;
+import io.registrar.internal.base.disk.OwnerFile;
 import io.registrar.server.master.flag.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

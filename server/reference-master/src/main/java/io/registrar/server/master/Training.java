@@ -1,7 +1,7 @@
 package io.registrar.server.master;
 
 import com.google.inject.Guice;
-import io.registrar.disk.internal.Directories;
+import io.registrar.internal.base.disk.Directories;
 import io.registrar.server.master.flag.FlagReader;
 import io.registrar.server.master.flag.MasterFlags;
 import io.registrar.spi.StorageCatalog;

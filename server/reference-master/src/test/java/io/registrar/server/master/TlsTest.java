@@ -13,7 +13,7 @@ import io.registrar.admin.internal.route.Extension;
 import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.fixture.tls.ManualCertificates;
-import io.registrar.internal.login.Pem;
+import io.registrar.internal.base.net.Pem;
 import io.registrar.server.master.flag.FlagReader;
 import io.registrar.server.master.flag.MasterFlags;
 import io.registrar.spi.StorageCatalog;

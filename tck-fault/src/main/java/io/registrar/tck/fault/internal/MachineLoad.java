@@ -1,6 +1,6 @@
 package io.registrar.tck.fault.internal;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.registrar.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.disk.internal.EmptiedFile;
+import io.registrar.internal.base.backend.EmptiedFile;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;

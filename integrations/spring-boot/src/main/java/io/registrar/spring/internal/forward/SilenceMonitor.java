@@ -1,6 +1,6 @@
 package io.registrar.spring.internal.forward;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.UnavailableException;
 import java.net.URI;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.registrar.fixture.tls.CertificateAuthority;
-import io.registrar.internal.login.Pem;
+import io.registrar.internal.base.net.Pem;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;

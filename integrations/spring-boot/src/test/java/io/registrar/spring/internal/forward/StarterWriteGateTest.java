@@ -3,7 +3,7 @@ package io.registrar.spring.internal.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.List;

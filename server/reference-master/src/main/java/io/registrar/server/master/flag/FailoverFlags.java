@@ -3,9 +3,9 @@ package io.registrar.server.master.flag;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.failover.RateLimit;
 import io.registrar.failover.RemovalShare;
+import io.registrar.internal.base.option.OptionTexts;
 import io.registrar.leader.internal.flag.FlagTexts;
 import io.registrar.spi.StorageOption;
-import io.registrar.spi.internal.OptionTexts;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,7 +2,8 @@ package io.registrar.server.master.flag;
 
 import io.registrar.admin.internal.config.AccessFlags;
 import io.registrar.admin.internal.config.AdminSettings;
-import io.registrar.internal.GarbledPaths;
+import io.registrar.internal.base.option.OptionTexts;
+import io.registrar.internal.base.path.GarbledPaths;
 import io.registrar.leader.internal.flag.ElectorOptions;
 import io.registrar.leader.internal.flag.FlagArguments;
 import io.registrar.leader.internal.flag.FlagTexts;
@@ -13,7 +14,6 @@ import io.registrar.server.master.ExitCode;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
-import io.registrar.spi.internal.OptionTexts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.registrar.cluster.calls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.base.thread.Daemons;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

@@ -1,0 +1,2 @@
+/** What our own storages share, beyond the promised {@code spi.support}. */
+package io.registrar.internal.base.backend;

@@ -1,0 +1,2 @@
+/** Threads, locks and pauses. */
+package io.registrar.internal.base.thread;

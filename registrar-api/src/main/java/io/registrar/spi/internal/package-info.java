@@ -1,2 +1,0 @@
-/** How the names of options are read. Any release may change it. */
-package io.registrar.spi.internal;
