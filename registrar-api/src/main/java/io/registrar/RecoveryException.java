@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.record.UnreadableRecordsException;
+import io.registrar.internal.records.failure.UnreadableRecordsException;
 import io.registrar.spi.RecordKey;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.registrar;
 
-import io.registrar.internal.DecodingFailure;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.records.failure.DecodingFailure;
 import io.registrar.internal.recovery.RegistryValidation;
 import io.registrar.record.MesosKinds;
 import io.registrar.record.RecordType;

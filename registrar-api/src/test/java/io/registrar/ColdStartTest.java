@@ -38,7 +38,7 @@ class ColdStartTest {
 
       assertThat(agents).isEqualTo(2);
       assertThat(loader.asked)
-          .containsKey("io.registrar.record.internal.json.RecordBinding")
+          .containsKey("io.registrar.internal.records.json.RecordBinding")
           .doesNotContainKey(MAPPER);
     }
   }
@@ -63,7 +63,7 @@ class ColdStartTest {
       assertThat(thread.getName()).isEqualTo("registrar-jackson");
       assertThat(thread.isDaemon()).isTrue();
       assertThat(thread.isAlive()).isFalse();
-      assertThat(loader.asked).containsKey("io.registrar.record.internal.json.ValueComparison");
+      assertThat(loader.asked).containsKey("io.registrar.internal.records.json.ValueComparison");
     }
   }
 

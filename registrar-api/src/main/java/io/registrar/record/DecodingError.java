@@ -1,6 +1,7 @@
 package io.registrar.record;
 
 import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.records.failure.UnreadableRecordsException;
 import io.registrar.spi.RecordKey;
 import java.util.Collection;
 import java.util.List;

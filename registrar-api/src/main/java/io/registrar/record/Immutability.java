@@ -1,6 +1,6 @@
 package io.registrar.record;
 
-import io.registrar.record.internal.json.ClassCache;
+import io.registrar.internal.records.json.ClassCache;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;

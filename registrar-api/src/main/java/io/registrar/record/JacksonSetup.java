@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.Version;
 import io.registrar.internal.base.library.Library;
 import io.registrar.internal.base.thread.ContextLoader;
 import io.registrar.internal.base.thread.Daemons;
-import io.registrar.record.internal.json.JacksonCodec;
+import io.registrar.internal.records.json.JacksonCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,5 +1,6 @@
 package io.registrar.record;
 
+import io.registrar.internal.records.failure.UnreadableRecordsException;
 import io.registrar.spi.Batch;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;

@@ -1,6 +1,7 @@
 package io.registrar.record;
 
 import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.records.failure.UnreadableRecordsException;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.ArrayList;

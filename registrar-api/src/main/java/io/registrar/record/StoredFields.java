@@ -1,6 +1,6 @@
 package io.registrar.record;
 
-import io.registrar.record.internal.json.MisnamedFields;
+import io.registrar.internal.records.json.MisnamedFields;
 import java.util.Optional;
 
 /**

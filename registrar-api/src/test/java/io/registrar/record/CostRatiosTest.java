@@ -3,8 +3,8 @@ package io.registrar.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.registrar.internal.records.json.JacksonCodec;
 import io.registrar.operation.RegisterAgent;
-import io.registrar.record.internal.json.JacksonCodec;
 import io.registrar.spi.StoredRecord;
 import io.registrar.testing.TestRegistrar;
 import java.lang.management.ManagementFactory;

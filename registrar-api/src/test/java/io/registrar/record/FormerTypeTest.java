@@ -17,7 +17,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import io.registrar.internal.DecodingFailure;
+import io.registrar.internal.records.failure.DecodingFailure;
 import io.registrar.spi.StoredRecord;
 import java.util.EnumMap;
 import java.util.EnumSet;

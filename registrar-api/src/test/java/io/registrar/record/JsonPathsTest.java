@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.junit.ThisRun;
-import io.registrar.record.internal.json.PlainJson;
+import io.registrar.internal.records.json.PlainJson;
 import io.registrar.spi.StoredRecord;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.registrar.internal.records.failure.UnreadableRecordsException;
 import io.registrar.spi.StoredRecord;
 import java.math.BigInteger;
 import java.time.Instant;

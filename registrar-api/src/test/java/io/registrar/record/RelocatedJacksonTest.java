@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.registrar.fixture.junit.Relocated;
-import io.registrar.internal.DecodingFailure;
+import io.registrar.internal.records.failure.DecodingFailure;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;

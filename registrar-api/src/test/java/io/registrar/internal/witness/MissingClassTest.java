@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.registrar.internal.DecodingFailure;
+import io.registrar.internal.records.failure.DecodingFailure;
 import io.registrar.record.JsonCodec;
 import java.time.DayOfWeek;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -39,7 +39,7 @@ class RecordRoomsTest {
                   .or(name("io.registrar.internal.base.library.Library"))
                   .or(name("io.registrar.internal.base.message.Causes"))
                   .or(name("io.registrar.internal.base.library.LibraryClasses"))
-                  .or(name("io.registrar.internal.LossyReadException")));
+                  .or(name("io.registrar.internal.records.failure.LossyReadException")));
 
   @ArchTest
   static final ArchRule onlyRecordsUseThem =

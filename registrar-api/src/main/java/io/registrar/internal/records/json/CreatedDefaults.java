@@ -1,0 +1,126 @@
+package io.registrar.internal.records.json;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.KeyDeserializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * For {@link OverlookedParts}: an enum's {@code @JsonCreator} may fall back on the default constant
+ * by itself, which no setting prevents. This fails the read unless that constant is what is stored.
+ */
+final class CreatedDefaults extends BeanDeserializerModifier {
+  private static final long serialVersionUID = 1L;
+
+  private final ObjectMapper writer;
+
+  CreatedDefaults(ObjectMapper writer) {
+    this.writer = writer;
+  }
+
+  /** A default constant, and the texts that stand for it. */
+  private record Fallback(String constant, List<String> texts) {
+    @Nullable Object checked(@Nullable Object read, String stored, DeserializationContext context)
+        throws JsonMappingException {
+      if (read instanceof Enum<?> it
+          && it.name().equals(constant)
+          && texts.stream().noneMatch(stored::equalsIgnoreCase)) {
+        throw JsonMappingException.from(context, "the enum has no such constant");
+      }
+      return read;
+    }
+  }
+
+  private Optional<Fallback> fallbackOf(Class<?> type) {
+    if (!type.isEnum()
+        || Stream.of(type.getDeclaredMethods())
+            .noneMatch(it -> it.isAnnotationPresent(JsonCreator.class))) {
+      return Optional.empty();
+    }
+    return Stream.of(type.getFields())
+        .filter(it -> it.isEnumConstant() && it.isAnnotationPresent(JsonEnumDefaultValue.class))
+        .findFirst()
+        .map(this::fallback);
+  }
+
+  private Fallback fallback(Field constant) {
+    List<String> texts = new ArrayList<>(List.of(constant.getName()));
+    for (Object each : constant.getDeclaringClass().getEnumConstants()) {
+      if (((Enum<?>) each).name().equals(constant.getName())) {
+        texts.add(writer.valueToTree(each).asText());
+      }
+    }
+    JsonAlias aliases = constant.getAnnotation(JsonAlias.class);
+    if (aliases != null) {
+      texts.addAll(List.of(aliases.value()));
+    }
+    return new Fallback(constant.getName(), texts);
+  }
+
+  @Override
+  public JsonDeserializer<?> modifyEnumDeserializer(
+      DeserializationConfig config,
+      JavaType type,
+      BeanDescription bean,
+      JsonDeserializer<?> usual) {
+    Optional<Fallback> fallback = fallbackOf(type.getRawClass());
+    return fallback.isPresent() ? new Checking(usual, fallback.get()) : usual;
+  }
+
+  @Override
+  public KeyDeserializer modifyKeyDeserializer(
+      DeserializationConfig config, JavaType type, KeyDeserializer usual) {
+    Optional<Fallback> fallback = fallbackOf(type.getRawClass());
+    if (fallback.isEmpty()) {
+      return usual;
+    }
+    return new KeyDeserializer() {
+      @Override
+      public @Nullable Object deserializeKey(String key, DeserializationContext context)
+          throws IOException {
+        return fallback.get().checked(usual.deserializeKey(key, context), key, context);
+      }
+    };
+  }
+
+  private static final class Checking extends DelegatingDeserializer {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Fallback fallback;
+
+    Checking(JsonDeserializer<?> usual, Fallback fallback) {
+      super(usual);
+      this.fallback = fallback;
+    }
+
+    @Override
+    protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> contextual) {
+      return new Checking(contextual, fallback);
+    }
+
+    @Override
+    public @Nullable Object deserialize(JsonParser json, DeserializationContext context)
+        throws IOException {
+      String stored = json.getValueAsString(); // null if the enum is stored as an object
+      Object read = super.deserialize(json, context);
+      return stored == null ? read : fallback.checked(read, stored, context);
+    }
+  }
+}
