@@ -1,8 +1,8 @@
 package io.registrar;
 
-import io.registrar.internal.header.FencedHead;
-import io.registrar.internal.header.RegistryHeader;
-import io.registrar.internal.header.RegistrySuccessor;
+import io.registrar.internal.registrar.header.FencedHead;
+import io.registrar.internal.registrar.header.RegistryHeader;
+import io.registrar.internal.registrar.header.RegistrySuccessor;
 import io.registrar.record.Records;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Floor;

@@ -1,7 +1,7 @@
 package io.registrar;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;

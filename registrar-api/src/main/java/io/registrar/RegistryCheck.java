@@ -1,9 +1,9 @@
 package io.registrar;
 
-import io.registrar.internal.header.RegistryHeader;
-import io.registrar.internal.header.StoredRegistry;
 import io.registrar.internal.records.failure.DecodingFailure;
-import io.registrar.internal.recovery.RegistryValidation;
+import io.registrar.internal.registrar.header.RegistryHeader;
+import io.registrar.internal.registrar.header.StoredRegistry;
+import io.registrar.internal.registrar.recovery.RegistryValidation;
 import io.registrar.record.MesosKinds;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;

@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.header.LossAcceptance;
+import io.registrar.internal.registrar.header.LossAcceptance;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;

@@ -1,9 +1,9 @@
 package io.registrar;
 
 import io.registrar.internal.base.message.UrlSecrets;
-import io.registrar.internal.leading.LeadingRegistrar;
-import io.registrar.internal.move.MoveCutover;
-import io.registrar.internal.move.MoveTarget;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.move.MoveCutover;
+import io.registrar.internal.registrar.move.MoveTarget;
 import io.registrar.spi.Capability;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;

@@ -2,8 +2,8 @@ package io.registrar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.registrar.internal.edit.Draft;
-import io.registrar.internal.expiry.Receipt;
+import io.registrar.internal.registrar.edit.Draft;
+import io.registrar.internal.registrar.request.Receipt;
 import io.registrar.record.FormerResults;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.MigrationMark;

@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.witness.WitnessFile;
+import io.registrar.internal.registrar.witness.WitnessFile;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;

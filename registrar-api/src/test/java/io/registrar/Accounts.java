@@ -1,7 +1,7 @@
 package io.registrar;
 
-import io.registrar.internal.header.RegistryHeader;
-import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.registrar.header.RegistryHeader;
+import io.registrar.internal.registrar.header.StoredRegistry;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.RegistrarObserver.BatchReport;
 import io.registrar.RegistrarObserver.Failure;
 import io.registrar.ScriptedStorage.Gate;
-import io.registrar.internal.edit.SoleOperation;
+import io.registrar.internal.registrar.edit.SoleOperation;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.spi.CommitUnknownException;

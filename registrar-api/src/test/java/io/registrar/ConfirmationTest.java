@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.ScriptedStorage.Gate;
 import io.registrar.internal.base.thread.Daemons;
-import io.registrar.internal.commit.CommitPath;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.commit.CommitPath;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.RegistryMove.Place;
 import io.registrar.internal.base.value.Formats;
-import io.registrar.internal.header.FencedHead;
-import io.registrar.internal.header.RegistryHeader;
-import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.registrar.header.FencedHead;
+import io.registrar.internal.registrar.header.RegistryHeader;
+import io.registrar.internal.registrar.header.StoredRegistry;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.spi.Batch;

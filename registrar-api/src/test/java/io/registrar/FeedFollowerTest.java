@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.internal.follow.FeedFollower;
-import io.registrar.internal.leading.LeadingRegistrar;
-import io.registrar.internal.recovery.RegistrarSetup;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.recovery.RegistrarSetup;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.operation.AdmitAgent;

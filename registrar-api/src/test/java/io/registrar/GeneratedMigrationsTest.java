@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.fixture.junit.Ids;
 import io.registrar.fixture.junit.ThisRun;
-import io.registrar.internal.header.RegistryHeader;
-import io.registrar.internal.recovery.RegistrarSetup;
-import io.registrar.internal.recovery.VerifyingReader;
+import io.registrar.internal.registrar.header.RegistryHeader;
+import io.registrar.internal.registrar.recovery.RegistrarSetup;
+import io.registrar.internal.registrar.recovery.VerifyingReader;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Migration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.registrar.internal.witness.WitnessFile;
+import io.registrar.internal.registrar.witness.WitnessFile;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;

@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.Accounts.Cents;
 import io.registrar.Accounts.Euros;
-import io.registrar.internal.header.RegistryHeader;
-import io.registrar.internal.time.TimeLedger;
+import io.registrar.internal.registrar.header.RegistryHeader;
+import io.registrar.internal.registrar.time.TimeLedger;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.Migration;
 import io.registrar.record.MigrationNote;

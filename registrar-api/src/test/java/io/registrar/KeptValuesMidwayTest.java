@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.Accounts.Cents;
 import io.registrar.Accounts.Euros;
-import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.registrar.edit.DraftOperation;
 import io.registrar.record.FormerValues;
 import io.registrar.record.Migration;
 import io.registrar.record.MigrationMark;

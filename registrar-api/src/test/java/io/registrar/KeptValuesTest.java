@@ -12,7 +12,7 @@ import io.registrar.PriceShop.Cents;
 import io.registrar.PriceShop.Euros;
 import io.registrar.PriceShop.Mills;
 import io.registrar.PriceShop.Owner;
-import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.registrar.edit.DraftOperation;
 import io.registrar.record.KeptForm;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;

@@ -13,7 +13,7 @@ import io.registrar.PriceShop.Cents;
 import io.registrar.PriceShop.Euros;
 import io.registrar.PriceShop.Mills;
 import io.registrar.PriceShop.Owner;
-import io.registrar.internal.expiry.Receipt;
+import io.registrar.internal.registrar.request.Receipt;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;
 import java.lang.reflect.Proxy;

@@ -47,7 +47,7 @@ class RecoveryTest {
         RegistrarOptions.leading(new MasterInfo("m", "", "", ""))
             .witness(Witness.in(work, "scripted"))
             .build();
-    try (CapturedLog log = new CapturedLog("io.registrar.internal.recovery.Recovery")) {
+    try (CapturedLog log = new CapturedLog("io.registrar.internal.registrar.recovery.Recovery")) {
       Registrar.recover(new ScriptedStorage(), witnessed).close();
       Registrar.recover(storage, witnessed).close();
       Registrar.recover(storage, witnessed).close();

@@ -232,7 +232,7 @@ class RegistrarFailureTest {
       queued.add(admit("a" + i));
     }
     assertThat(registrar.queued()).isEqualTo(3);
-    try (CapturedLog log = new CapturedLog("io.registrar.internal.commit.CommitPath")) {
+    try (CapturedLog log = new CapturedLog("io.registrar.internal.registrar.commit.CommitPath")) {
       assertThat(failure(admit("a4"))).isInstanceOf(BusyException.class);
       assertThat(failure(admit("a5"))).isInstanceOf(BusyException.class);
       assertThat(log.lines()).singleElement().asString().startsWith("WARN").contains("is full");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.RegistryImport.Imported;
 import io.registrar.RegistryOrigin.Role;
-import io.registrar.internal.commit.InMemorySnapshot;
+import io.registrar.internal.registrar.commit.InMemorySnapshot;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;

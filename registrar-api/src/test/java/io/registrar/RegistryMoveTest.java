@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.RegistryMove.Moved;
 import io.registrar.RegistryMove.Place;
-import io.registrar.internal.witness.WitnessFile;
+import io.registrar.internal.registrar.witness.WitnessFile;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;

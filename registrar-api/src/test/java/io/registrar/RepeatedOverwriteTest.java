@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.RegistryOrigin.Role;
-import io.registrar.internal.commit.InMemorySnapshot;
-import io.registrar.internal.header.FencedHead;
-import io.registrar.internal.header.HeaderLineage;
-import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.registrar.commit.InMemorySnapshot;
+import io.registrar.internal.registrar.header.FencedHead;
+import io.registrar.internal.registrar.header.HeaderLineage;
+import io.registrar.internal.registrar.header.RegistryHeader;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Registry;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import io.registrar.internal.expiry.Receipt;
+import io.registrar.internal.registrar.request.Receipt;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
 import java.math.BigDecimal;

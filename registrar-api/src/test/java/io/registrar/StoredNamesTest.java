@@ -3,8 +3,8 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.internal.witness.LastSeen;
-import io.registrar.internal.witness.WitnessFile;
+import io.registrar.internal.registrar.witness.LastSeen;
+import io.registrar.internal.registrar.witness.WitnessFile;
 import io.registrar.record.AgentState;
 import io.registrar.record.Drain;
 import io.registrar.record.JsonCodec;

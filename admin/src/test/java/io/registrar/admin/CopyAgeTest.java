@@ -3,11 +3,11 @@ package io.registrar.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.internal.registrar.watch.LatestRegistry;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.Registry;
-import io.registrar.watch.internal.LatestRegistry;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.registrar.edit.DraftOperation;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.Digest;
 import io.registrar.record.RecordType;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.fixture.net.FreePorts;
-import io.registrar.internal.edit.Verbatim;
+import io.registrar.internal.registrar.edit.Verbatim;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.memory.SharedMemory;

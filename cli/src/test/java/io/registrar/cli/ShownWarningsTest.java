@@ -53,8 +53,8 @@ class ShownWarningsTest {
   @ValueSource(
       strings = {
         "io.registrar.cli.FileOwnership",
-        "io.registrar.internal.witness.WitnessFile",
-        "io.registrar.internal.witness.WitnessUpdater",
+        "io.registrar.internal.registrar.witness.WitnessFile",
+        "io.registrar.internal.registrar.witness.WitnessUpdater",
         "io.registrar.jdbc.internal.mysql.RecoveredLog"
       })
   void theWarningsOfThisClassAreShownToo(Class<?> source) {

@@ -4,7 +4,7 @@ import io.registrar.Progress;
 import io.registrar.RegistryState;
 import io.registrar.internal.base.disk.NamedFiles;
 import io.registrar.internal.base.disk.PendingFile;
-import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.registrar.header.RegistryHeader;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;

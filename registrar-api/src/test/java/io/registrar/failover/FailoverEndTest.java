@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.MarkAgentGone;
 import io.registrar.record.Agent;

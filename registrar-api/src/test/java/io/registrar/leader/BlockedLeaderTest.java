@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 class BlockedLeaderTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration SHORT = Duration.ofSeconds(1);
-  private static final String WRITER = "io.registrar.internal.commit.CommitLoop";
+  private static final String WRITER = "io.registrar.internal.registrar.commit.CommitLoop";
   private static final String AT_THE_LIMIT =
       "an operation or an observer has not returned within the operation limit of 1secs;"
           + " the log shows where it is stuck";

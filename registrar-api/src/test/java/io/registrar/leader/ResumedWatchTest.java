@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.internal.registrar.watch.WatchPosition;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.Resumption;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.RecordType;
 import io.registrar.watch.Watch;
 import io.registrar.watch.Watch.Event;
-import io.registrar.watch.internal.WatchPosition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistryMove;
 import io.registrar.internal.base.thread.Daemons;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.UnavailableException;

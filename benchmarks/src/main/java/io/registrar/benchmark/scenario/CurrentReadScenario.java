@@ -4,7 +4,7 @@ import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.scenario.InTurns.Figure;
-import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.registrar.header.StoredRegistry;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.Storage;

@@ -4,7 +4,7 @@ import io.registrar.Progress;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.member.MasterClient;
 import io.registrar.internal.base.message.Causes;
-import io.registrar.internal.header.HeaderMigration;
+import io.registrar.internal.registrar.header.HeaderMigration;
 import io.registrar.record.MigrationNote;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Snapshot;

@@ -1,6 +1,6 @@
 package io.registrar.cli.repair;
 
-import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.registrar.header.RegistryHeader;
 import io.registrar.record.MigrationNote;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Snapshot;

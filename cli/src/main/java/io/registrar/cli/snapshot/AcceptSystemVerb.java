@@ -5,7 +5,7 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.cli.Verb;
 import io.registrar.internal.base.backend.ReplaceableServer;
-import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.registrar.header.StoredRegistry;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
 import io.registrar.internal.base.thread.Daemons;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.memory.SharedMemory;

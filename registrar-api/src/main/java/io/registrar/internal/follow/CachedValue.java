@@ -2,7 +2,7 @@ package io.registrar.internal.follow;
 
 import io.registrar.internal.base.message.DeduplicatedWarning;
 import io.registrar.internal.base.thread.Daemons;
-import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.registrar.witness.UnfitRegistryException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.registrar.internal.follow;
 
 import io.registrar.internal.base.message.DeduplicatedWarning;
-import io.registrar.internal.recovery.VerifyingReader;
+import io.registrar.internal.registrar.recovery.VerifyingReader;
+import io.registrar.internal.registrar.witness.UnfitRegistryException;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
-import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.StorageException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.registrar.internal.follow;
 
-import io.registrar.internal.calls.CallSite;
-import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.registrar.calls.CallSite;
+import io.registrar.internal.registrar.calls.ForeignCalls;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.SharedArrays;

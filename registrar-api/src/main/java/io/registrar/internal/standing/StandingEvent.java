@@ -1,6 +1,6 @@
 package io.registrar.internal.standing;
 
-import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.registrar.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
 import java.time.Duration;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.registrar.Principal;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;

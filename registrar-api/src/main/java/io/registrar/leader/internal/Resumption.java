@@ -2,9 +2,9 @@ package io.registrar.leader.internal;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.internal.registrar.watch.LatestRegistry.State;
+import io.registrar.internal.registrar.watch.WatchPosition;
 import io.registrar.spi.RecordKey;
-import io.registrar.watch.internal.LatestRegistry.State;
-import io.registrar.watch.internal.WatchPosition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.registrar.leader.internal;
 
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.recovery.SoleApplication;
-import io.registrar.internal.witness.OtherWitnesses;
+import io.registrar.internal.registrar.recovery.SoleApplication;
+import io.registrar.internal.registrar.witness.OtherWitnesses;
 import io.registrar.leader.LeaderElector;
 
 /**

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.follow.CatchUpReadsTest.Note;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.calls.ForeignCalls;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.witness.UnfitRegistryException;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
-import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Registry;

@@ -1,10 +1,10 @@
 package io.registrar.internal.standing;
 
+import io.registrar.internal.registrar.witness.UnfitRegistryException;
+import io.registrar.internal.registrar.witness.Unreadable;
 import io.registrar.internal.standing.Standing.Phase;
 import io.registrar.internal.standing.StandingEvent.Step;
 import io.registrar.internal.standing.Trouble.Kind;
-import io.registrar.internal.witness.UnfitRegistryException;
-import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.RecordKey;
 import java.time.Duration;

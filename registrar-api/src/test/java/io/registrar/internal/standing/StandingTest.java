@@ -3,11 +3,11 @@ package io.registrar.internal.standing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.junit.ThisRun;
+import io.registrar.internal.registrar.witness.UnfitRegistryException;
 import io.registrar.internal.standing.ModelMaster.Cause;
 import io.registrar.internal.standing.Standing.Phase;
 import io.registrar.internal.standing.StandingEvent.Step;
 import io.registrar.internal.standing.Trouble.Kind;
-import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.javalin.http.Handler;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;

@@ -1,8 +1,8 @@
 package io.registrar.admin.internal.repair;
 
 import io.registrar.Refusal;
-import io.registrar.internal.edit.Draft;
-import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.registrar.edit.Draft;
+import io.registrar.internal.registrar.edit.DraftOperation;
 
 /**
  * Decides a repair anew on the records that its commit follows.

@@ -1,7 +1,7 @@
 package io.registrar.admin.internal.repair;
 
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.witness.Unreadable;
+import io.registrar.internal.registrar.witness.Unreadable;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.MigrationMark;
 import io.registrar.record.Migrator;

@@ -2,8 +2,8 @@ package io.registrar.admin.internal.repair;
 
 import io.registrar.Refusal;
 import io.registrar.internal.base.message.Causes;
-import io.registrar.internal.edit.SpareCopy;
 import io.registrar.internal.records.failure.DecodingFailure;
+import io.registrar.internal.registrar.edit.SpareCopy;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;

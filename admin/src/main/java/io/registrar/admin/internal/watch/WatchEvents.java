@@ -2,10 +2,10 @@ package io.registrar.admin.internal.watch;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.registrar.internal.registrar.watch.WatchPosition;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
-import io.registrar.watch.internal.WatchPosition;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.registrar.admin.internal.watch;
 
+import io.registrar.internal.registrar.watch.LatestRegistry.State;
+import io.registrar.internal.registrar.watch.WatchPosition;
 import io.registrar.leader.internal.Resumption;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
-import io.registrar.watch.internal.LatestRegistry.State;
-import io.registrar.watch.internal.WatchPosition;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.Optional;

@@ -15,9 +15,9 @@ public final class PlainJson<V> {
   /** The library's own classes, which are plain and immutable. This package cannot name them. */
   public static final Set<String> BUILT_IN =
       Set.of(
-          "io.registrar.internal.expiry.Receipt",
-          "io.registrar.internal.header.RegistryHeader",
-          "io.registrar.internal.witness.LastSeen",
+          "io.registrar.internal.registrar.request.Receipt",
+          "io.registrar.internal.registrar.header.RegistryHeader",
+          "io.registrar.internal.registrar.witness.LastSeen",
           "io.registrar.record.Agent",
           "io.registrar.record.AuditEntry",
           "io.registrar.record.Framework",

@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.loop;
 
 import io.registrar.Registrar;
-import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.registrar.header.StoredRegistry;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.Standing.Phase;
 import io.registrar.internal.standing.Trouble;

@@ -2,9 +2,9 @@ package io.registrar.leader.internal.loop;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.StorageLocation;
-import io.registrar.internal.calls.CallVerdict;
-import io.registrar.internal.calls.CallWatcher;
-import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.registrar.calls.CallVerdict;
+import io.registrar.internal.registrar.calls.CallWatcher;
+import io.registrar.internal.registrar.calls.ForeignCalls;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.leader.StorageSource;

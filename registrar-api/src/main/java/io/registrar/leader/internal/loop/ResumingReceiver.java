@@ -1,14 +1,14 @@
 package io.registrar.leader.internal.loop;
 
+import io.registrar.internal.registrar.watch.LatestRegistry.State;
+import io.registrar.internal.registrar.watch.Receiver;
+import io.registrar.internal.registrar.watch.WatchPosition;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.Resumption;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.support.Deadline;
 import io.registrar.watch.Watch;
 import io.registrar.watch.Watch.Update;
-import io.registrar.watch.internal.LatestRegistry.State;
-import io.registrar.watch.internal.Receiver;
-import io.registrar.watch.internal.WatchPosition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

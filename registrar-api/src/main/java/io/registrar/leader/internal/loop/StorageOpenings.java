@@ -2,12 +2,12 @@ package io.registrar.leader.internal.loop;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.StorageLocation;
-import io.registrar.internal.calls.CallSite;
-import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.registrar.calls.CallSite;
+import io.registrar.internal.registrar.calls.ForeignCalls;
+import io.registrar.internal.registrar.witness.UnfitRegistryException;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
-import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.leader.StorageSource;
 import io.registrar.leader.internal.candidacy.StepDownSignal;
 import io.registrar.leader.internal.state.ElectorSettings;

@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.loop;
 
-import io.registrar.internal.calls.CallSite;
-import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.registrar.calls.CallSite;
+import io.registrar.internal.registrar.calls.ForeignCalls;
 import io.registrar.spi.Leadership;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.state;
 
 import io.registrar.RegistrarOptions;
-import io.registrar.internal.recovery.SoleApplication;
+import io.registrar.internal.registrar.recovery.SoleApplication;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.internal.crash.CrashAddress;

@@ -2,8 +2,8 @@ package io.registrar.leader.internal.state;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.RegistrarObserver;
-import io.registrar.internal.calls.ForeignCalls;
-import io.registrar.internal.outcome.LoggedObserver;
+import io.registrar.internal.registrar.calls.ForeignCalls;
+import io.registrar.internal.registrar.outcome.LoggedObserver;
 import io.registrar.watch.Watch;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.registrar.leader.internal.state;
 
 import io.registrar.internal.base.value.MasterIds;
 import io.registrar.internal.follow.LocalCopy;
-import io.registrar.internal.recovery.SoleApplication;
+import io.registrar.internal.registrar.recovery.SoleApplication;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.record.MasterInfo;

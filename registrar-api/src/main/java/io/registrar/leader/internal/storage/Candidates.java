@@ -1,8 +1,8 @@
 package io.registrar.leader.internal.storage;
 
-import io.registrar.internal.calls.CallSite;
-import io.registrar.internal.calls.ForeignCalls;
 import io.registrar.internal.follow.CachedValue;
+import io.registrar.internal.registrar.calls.CallSite;
+import io.registrar.internal.registrar.calls.ForeignCalls;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;

@@ -2,9 +2,9 @@ package io.registrar.leader.internal.term;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.internal.base.thread.Daemons;
-import io.registrar.internal.calls.CallSite;
-import io.registrar.internal.calls.CallSlot;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.calls.CallSite;
+import io.registrar.internal.registrar.calls.CallSlot;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderListener;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.registrar.leader.internal.term;
 
-import io.registrar.internal.standing.Ending.Remedy;
+import io.registrar.internal.registrar.commit.Ending.Remedy;
 import io.registrar.leader.AfterLostLead;
 import java.util.function.Supplier;
 

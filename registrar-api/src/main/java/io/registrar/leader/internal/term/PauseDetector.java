@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.term;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.registrar.internal.calls.CallWatcher;
+import io.registrar.internal.registrar.calls.CallWatcher;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 

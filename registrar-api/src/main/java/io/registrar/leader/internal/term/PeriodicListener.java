@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.term;
 
 import io.registrar.Registrar;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.leader.LeaderListener;
 import io.registrar.leader.LeaderTask;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.registrar.leader.internal.term;
 
 import io.registrar.internal.base.message.DeduplicatedWarning;
-import io.registrar.internal.calls.ForeignCalls;
+import io.registrar.internal.registrar.calls.ForeignCalls;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import org.slf4j.Logger;

@@ -2,7 +2,7 @@ package io.registrar.leader.internal.term;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.internal.base.thread.OutOfMemory;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.watch.Watch;

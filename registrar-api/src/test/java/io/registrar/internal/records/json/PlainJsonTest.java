@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.registrar.fixture.junit.ThisRun;
-import io.registrar.internal.expiry.Receipt;
+import io.registrar.internal.registrar.request.Receipt;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.Digest;

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Operation;
 import io.registrar.Refusal;
-import io.registrar.internal.expiry.Receipt;
+import io.registrar.internal.registrar.request.Receipt;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.NamedOperation;

@@ -20,7 +20,7 @@ import io.registrar.OutcomeUnknownException;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.UnreachableException;
-import io.registrar.internal.expiry.Receipt;
+import io.registrar.internal.registrar.request.Receipt;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.call.CallMessage.Status;
 import io.registrar.leader.internal.call.Instances.Counter;

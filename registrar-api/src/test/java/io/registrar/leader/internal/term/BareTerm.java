@@ -3,7 +3,7 @@ package io.registrar.leader.internal.term;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.base.thread.Daemons;
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.leader.AfterLostLead;

@@ -1,9 +1,9 @@
 package io.registrar.leader.internal.term;
 
-import io.registrar.internal.commit.RegistrarEnd;
-import io.registrar.internal.commit.SessionFailure;
-import io.registrar.internal.standing.Ending;
-import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.registrar.commit.Ending;
+import io.registrar.internal.registrar.commit.RegistrarEnd;
+import io.registrar.internal.registrar.commit.SessionFailure;
+import io.registrar.internal.registrar.witness.UnfitRegistryException;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;

@@ -3,7 +3,7 @@ package io.registrar.leader.internal.term;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.checkout.Checkout;
-import io.registrar.internal.standing.Ending;
+import io.registrar.internal.registrar.commit.Ending;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.internal.term.NextStep.Displaced;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.registrar.leader.internal.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.internal.leading.LeadingRegistrar;
+import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.watch.Watch;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarEndedException;
 import io.registrar.RegistryMove;
 import io.registrar.internal.base.thread.Daemons;
-import io.registrar.internal.standing.Ending;
+import io.registrar.internal.registrar.commit.Ending;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LapsingLeases;
 import io.registrar.leader.LeaderElector;

@@ -9,7 +9,7 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
-import io.registrar.internal.edit.Draft;
+import io.registrar.internal.registrar.edit.Draft;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.RegistryName;

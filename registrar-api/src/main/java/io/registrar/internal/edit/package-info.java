@@ -1,2 +1,0 @@
-/** What one operation has changed, before it joins a batch. */
-package io.registrar.internal.edit;

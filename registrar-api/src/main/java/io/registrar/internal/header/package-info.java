@@ -1,2 +1,0 @@
-/** The registry's header: its identity, its digest, its takeovers and the losses accepted in it. */
-package io.registrar.internal.header;

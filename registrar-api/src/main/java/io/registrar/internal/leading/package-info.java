@@ -1,5 +1,0 @@
-/**
- * Puts a leader's registrar together: the commit path of {@code internal.commit}, the clocks,
- * expiry, watches and upgrades. Begin at {@code LeadingRegistrar}.
- */
-package io.registrar.internal.leading;

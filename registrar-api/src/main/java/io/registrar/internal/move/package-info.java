@@ -1,2 +1,0 @@
-/** Fills another storage, for a move or an import. */
-package io.registrar.internal.move;

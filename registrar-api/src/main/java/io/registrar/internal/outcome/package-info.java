@@ -1,2 +1,0 @@
-/** Answers callers and observers, so that none of them can stall a commit. */
-package io.registrar.internal.outcome;

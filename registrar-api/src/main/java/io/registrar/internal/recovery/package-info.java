@@ -1,2 +1,0 @@
-/** Reads and verifies a registry, and takes it over. */
-package io.registrar.internal.recovery;

@@ -1,0 +1,2 @@
+/** Appends to the history, and keeps it within its limits. */
+package io.registrar.internal.registrar.audit;

@@ -1,0 +1,2 @@
+/** Reads and verifies a registry, and takes it over. */
+package io.registrar.internal.registrar.recovery;

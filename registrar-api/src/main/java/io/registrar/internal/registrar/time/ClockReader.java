@@ -1,0 +1,66 @@
+package io.registrar.internal.registrar.time;
+
+import io.registrar.internal.base.thread.Daemons;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Periodically reads another machine's clock, on its own thread because the storage may block. */
+public final class ClockReader {
+  private static final Logger LOG = LoggerFactory.getLogger(ClockReader.class);
+  private static final Duration PAUSE = Duration.ofMinutes(1);
+
+  /**
+   * When to try again while there is no reading yet. Until there is a reading, new stamps cannot be
+   * checked, but another member of the replicated log may not have reported its time at first.
+   */
+  private static final long[] EARLY_MILLIS = {50, 100, 200, 400, 800, 4_000, 8_000, 16_000};
+
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+
+  private final Storage storage;
+  private final Duration timeout;
+  private final TwoClocks clocks;
+  private final ScheduledExecutorService timer = Daemons.scheduler("registrar-clock");
+
+  private ClockReader(Storage storage, Duration timeout, TwoClocks clocks) {
+    this.storage = storage;
+    this.timeout = timeout;
+    this.clocks = clocks;
+  }
+
+  public static ClockReader start(Storage storage, Duration timeout, TwoClocks clocks) {
+    ClockReader reader = new ClockReader(storage, timeout, clocks);
+    reader.timer.execute(reader::read);
+    for (long millis : EARLY_MILLIS) {
+      reader.timer.schedule(reader::readIfNone, millis, TimeUnit.MILLISECONDS);
+    }
+    reader.timer.schedule(reader::read, FIRST_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+    reader.timer.scheduleWithFixedDelay(
+        reader::read, PAUSE.toNanos(), PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+    return reader;
+  }
+
+  private void readIfNone() {
+    if (clocks.ahead().isEmpty()) {
+      read();
+    }
+  }
+
+  private void read() {
+    try {
+      storage.clockElsewhere(timeout).ifPresent(clocks::read);
+    } catch (StorageException | RuntimeException e) {
+      LOG.debug("cannot read the second clock from the storage", e);
+    }
+  }
+
+  /** Stops without waiting for a read in progress. */
+  public void end() {
+    timer.shutdownNow();
+  }
+}

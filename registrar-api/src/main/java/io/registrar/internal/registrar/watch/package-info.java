@@ -1,0 +1,2 @@
+/** Delivers the changes of the records to watches. Begin at {@code WatchLoop}. */
+package io.registrar.internal.registrar.watch;

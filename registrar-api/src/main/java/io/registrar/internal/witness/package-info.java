@@ -1,2 +1,0 @@
-/** Keeps the witness file, and finds the losses that it proves. */
-package io.registrar.internal.witness;

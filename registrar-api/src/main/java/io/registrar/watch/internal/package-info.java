@@ -1,2 +1,0 @@
-/** How watches work. Internal: any release may change it. */
-package io.registrar.watch.internal;
