@@ -3,11 +3,11 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.registrar.internal.follow.FeedFollower;
+import io.registrar.internal.elector.follow.FeedFollower;
+import io.registrar.internal.elector.standing.Standing;
+import io.registrar.internal.elector.standing.StandingCell;
 import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.internal.registrar.recovery.RegistrarSetup;
-import io.registrar.internal.standing.Standing;
-import io.registrar.internal.standing.StandingCell;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.RemoveAgent;
 import io.registrar.record.Agent;

@@ -160,7 +160,7 @@ class MigratingElectorTest {
   void aStandbyWithoutACopyTellsOnlyWhatItKnows() throws Exception {
     Accounts.store(open(), List.of(ANN));
     ScriptedStorage.Gate gate = new ScriptedStorage.Gate();
-    try (CapturedLog log = new CapturedLog("io.registrar.leader.internal.candidacy.Candidacy");
+    try (CapturedLog log = new CapturedLog("io.registrar.internal.elector.candidacy.Candidacy");
         LeaderElector next = next(waitingAt(gate)).start()) {
       try {
         await().atMost(LONG).until(() -> log.lines().toString().contains("has no copy"));

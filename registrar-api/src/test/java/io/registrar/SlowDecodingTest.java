@@ -3,11 +3,11 @@ package io.registrar;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.internal.follow.FeedFollower;
-import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.elector.follow.FeedFollower;
+import io.registrar.internal.elector.follow.LocalCopy;
+import io.registrar.internal.elector.standing.Standing;
+import io.registrar.internal.elector.standing.StandingCell;
 import io.registrar.internal.registrar.calls.ForeignCalls;
-import io.registrar.internal.standing.Standing;
-import io.registrar.internal.standing.StandingCell;
 import io.registrar.record.Codec;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;

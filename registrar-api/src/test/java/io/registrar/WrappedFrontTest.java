@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.registrar.failover.AgentFailover;
 import io.registrar.failover.FailoverOptions;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Storage;

@@ -3,9 +3,9 @@ package io.registrar.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.internal.registrar.watch.LatestRegistry;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.Registry;
 import java.net.http.HttpResponse;

@@ -1,8 +1,8 @@
 package io.registrar.leader;
 
 import io.registrar.Registrar;
-import io.registrar.leader.internal.ListenerList;
-import io.registrar.leader.internal.term.PeriodicListener;
+import io.registrar.internal.elector.term.ListenerList;
+import io.registrar.internal.elector.term.PeriodicListener;
 import java.time.Duration;
 import java.util.List;
 

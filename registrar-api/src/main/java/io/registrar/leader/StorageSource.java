@@ -1,6 +1,6 @@
 package io.registrar.leader;
 
-import io.registrar.leader.internal.storage.NamedStorage;
+import io.registrar.internal.elector.storage.NamedStorage;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;

@@ -1,6 +1,6 @@
 package io.registrar.leader;
 
-import static io.registrar.leader.internal.term.BareTerm.LONG;
+import static io.registrar.internal.elector.term.BareTerm.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

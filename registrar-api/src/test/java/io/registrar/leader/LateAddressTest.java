@@ -3,7 +3,7 @@ package io.registrar.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Registrar;
-import io.registrar.leader.internal.ElectorView;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.memory.SharedMemory;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Principal;
-import io.registrar.leader.internal.ElectorView;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Election;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.internal.base.value.MasterIds;
-import io.registrar.leader.internal.StarterHooks;
+import io.registrar.internal.elector.view.StarterHooks;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.UnavailableException;
 import java.nio.file.Path;

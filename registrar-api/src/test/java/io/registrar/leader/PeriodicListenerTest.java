@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.CapturedLog;
 import io.registrar.Registrar;
-import io.registrar.leader.internal.StarterHooks;
-import io.registrar.leader.internal.term.PeriodicListener;
+import io.registrar.internal.elector.term.PeriodicListener;
+import io.registrar.internal.elector.view.StarterHooks;
 import io.registrar.memory.SharedMemory;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.registrar.RegistrarOptions;
-import io.registrar.leader.internal.ElectorView;
-import io.registrar.leader.internal.flag.ElectorOptions;
+import io.registrar.internal.elector.settings.ElectorOptions;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.spi.RecordKey;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.registrar.internal.elector.view.ElectorView;
+import io.registrar.internal.elector.view.Resumption;
 import io.registrar.internal.registrar.watch.WatchPosition;
-import io.registrar.leader.internal.ElectorView;
-import io.registrar.leader.internal.Resumption;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.RecordType;
 import io.registrar.watch.Watch;

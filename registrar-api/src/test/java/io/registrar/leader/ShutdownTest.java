@@ -1,6 +1,6 @@
 package io.registrar.leader;
 
-import static io.registrar.leader.internal.term.BareTerm.LONG;
+import static io.registrar.internal.elector.term.BareTerm.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,8 +9,8 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistryMove;
 import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.internal.registrar.leading.LeadingRegistrar;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.ClaimingStorage;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.leader.internal.ElectorView;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.Codec;
 import io.registrar.record.MasterInfo;

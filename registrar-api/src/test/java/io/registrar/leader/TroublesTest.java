@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.CapturedLog;
 import io.registrar.ClaimingStorage;
 import io.registrar.Registrar;
-import io.registrar.leader.internal.candidacy.Candidacy;
+import io.registrar.internal.elector.candidacy.Candidacy;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.UpdateWeights;
 import io.registrar.record.Weight;
@@ -270,7 +270,7 @@ class TroublesTest {
   @Test
   void aSharedStorageWithoutAnElectionIsWarnedOfAtTheStart() throws Exception {
     StorageSource shared = () -> new ClaimingStorage(memory.open(), Capability.SHARED);
-    try (var log = new CapturedLog("io.registrar.leader.internal.loop.ElectorLoop");
+    try (var log = new CapturedLog("io.registrar.internal.elector.loop.ElectorLoop");
         var master = LeaderElector.on("memory", work, shared).start()) {
       master.awaitLead(LONG);
       assertThat(log.lines())

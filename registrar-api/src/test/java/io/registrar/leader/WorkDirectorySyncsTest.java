@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.fixture.disk.WatchedDisk;
-import io.registrar.leader.internal.storage.NamedStorage;
+import io.registrar.internal.elector.storage.NamedStorage;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;

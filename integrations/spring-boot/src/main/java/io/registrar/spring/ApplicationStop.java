@@ -1,7 +1,7 @@
 package io.registrar.spring;
 
+import io.registrar.internal.elector.view.StarterHooks;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.StarterHooks;
 import io.registrar.spring.internal.forward.WriteGate;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;

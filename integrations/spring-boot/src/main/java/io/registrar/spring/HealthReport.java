@@ -1,8 +1,8 @@
 package io.registrar.spring;
 
+import io.registrar.internal.elector.view.StarterHooks;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderHealth;
-import io.registrar.leader.internal.StarterHooks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

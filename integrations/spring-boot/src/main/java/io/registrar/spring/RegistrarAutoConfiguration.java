@@ -1,13 +1,13 @@
 package io.registrar.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.registrar.internal.elector.term.ListenerList;
+import io.registrar.internal.elector.view.StarterHooks;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.LeaderListener;
-import io.registrar.leader.internal.ListenerList;
-import io.registrar.leader.internal.StarterHooks;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Registrar;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.RecordType;
 import java.io.IOException;
 import java.net.InetAddress;

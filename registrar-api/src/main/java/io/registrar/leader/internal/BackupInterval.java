@@ -1,5 +1,6 @@
 package io.registrar.leader.internal;
 
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.leader.LeaderElector;
 import java.time.Duration;
 import java.util.Optional;

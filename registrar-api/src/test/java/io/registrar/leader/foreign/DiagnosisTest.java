@@ -5,9 +5,9 @@ import static io.registrar.leader.foreign.LifeCycle.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.RegistryEdit;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.leader.AfterLostLead;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Operation;
 import io.registrar.Registrar;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.RecordType;
 import io.registrar.spi.Batch;

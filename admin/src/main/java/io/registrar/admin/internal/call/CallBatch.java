@@ -2,9 +2,9 @@ package io.registrar.admin.internal.call;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.registrar.admin.internal.http.RequestBody;
-import io.registrar.leader.internal.call.CallMessage;
-import io.registrar.leader.internal.call.CallMessage.Reply;
-import io.registrar.leader.internal.call.CallMessage.Status;
+import io.registrar.internal.elector.named.CallMessage;
+import io.registrar.internal.elector.named.CallMessage.Reply;
+import io.registrar.internal.elector.named.CallMessage.Status;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

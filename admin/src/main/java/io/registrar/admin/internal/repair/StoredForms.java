@@ -1,8 +1,8 @@
 package io.registrar.admin.internal.repair;
 
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.internal.registrar.witness.Unreadable;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.MigrationMark;
 import io.registrar.record.Migrator;
 import io.registrar.record.RecordType;

@@ -10,7 +10,7 @@ import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.internal.standing.Trouble;
+import io.registrar.internal.elector.standing.Trouble;
 import io.registrar.record.Registry;
 import java.util.Optional;
 

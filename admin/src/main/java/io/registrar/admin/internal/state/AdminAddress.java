@@ -4,7 +4,7 @@ import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistryEdit;
-import io.registrar.leader.internal.BackgroundWrite;
+import io.registrar.internal.elector.crash.BackgroundWrite;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.Candidate;

@@ -2,8 +2,8 @@ package io.registrar.admin.internal.state;
 
 import io.registrar.Registrar;
 import io.registrar.admin.internal.config.RetentionFlags;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.leader.internal.BackupInterval;
-import io.registrar.leader.internal.ElectorView;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

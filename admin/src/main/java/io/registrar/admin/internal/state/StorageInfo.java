@@ -2,9 +2,9 @@ package io.registrar.admin.internal.state;
 
 import io.registrar.Registrar;
 import io.registrar.RegistryHead;
+import io.registrar.internal.elector.storage.Placement;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.internal.standing.LostDisks;
-import io.registrar.leader.internal.ElectorView;
-import io.registrar.leader.internal.Placement;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.MembershipAdmin;

@@ -1,7 +1,7 @@
 package io.registrar.admin.internal.state;
 
-import io.registrar.internal.follow.CachedValue;
-import io.registrar.leader.internal.ElectorView;
+import io.registrar.internal.elector.follow.CachedValue;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.record.Records;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Snapshot;

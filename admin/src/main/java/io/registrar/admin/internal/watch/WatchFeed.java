@@ -2,12 +2,12 @@ package io.registrar.admin.internal.watch;
 
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.elector.follow.LocalCopy;
+import io.registrar.internal.elector.view.ElectorView;
+import io.registrar.internal.elector.view.Resumption;
 import io.registrar.internal.registrar.watch.LatestRegistry;
 import io.registrar.internal.registrar.watch.LatestRegistry.State;
 import io.registrar.internal.registrar.watch.WatchPosition;
-import io.registrar.leader.internal.ElectorView;
-import io.registrar.leader.internal.Resumption;
 import io.registrar.record.Digest;
 import io.registrar.record.Registry;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.registrar.admin.internal.watch;
 
+import io.registrar.internal.elector.view.Resumption;
 import io.registrar.internal.registrar.watch.LatestRegistry.State;
 import io.registrar.internal.registrar.watch.WatchPosition;
-import io.registrar.leader.internal.Resumption;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
 import io.registrar.fixture.disk.WatchedDisk;
-import io.registrar.internal.StorageLocation;
+import io.registrar.internal.elector.storage.StorageLocation;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;

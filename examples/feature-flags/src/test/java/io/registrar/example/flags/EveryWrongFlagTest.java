@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.admin.internal.config.EmbedderFlags;
+import io.registrar.internal.elector.settings.ElectorOptions;
 import io.registrar.leader.internal.flag.AdminOptions;
-import io.registrar.leader.internal.flag.ElectorOptions;
 import io.registrar.leader.internal.flag.FlagTexts;
 import io.registrar.leader.internal.flag.KnownFlags;
 import io.registrar.spi.StorageCatalog;

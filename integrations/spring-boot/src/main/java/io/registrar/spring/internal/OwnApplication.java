@@ -1,7 +1,7 @@
 package io.registrar.spring.internal;
 
+import io.registrar.internal.elector.view.StarterHooks;
 import io.registrar.leader.ElectorBuilder;
-import io.registrar.leader.internal.StarterHooks;
 import io.registrar.spi.Candidate;
 import java.util.Objects;
 import java.util.Optional;

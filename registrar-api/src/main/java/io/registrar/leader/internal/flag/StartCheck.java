@@ -1,5 +1,6 @@
 package io.registrar.leader.internal.flag;
 
+import io.registrar.internal.elector.settings.SettledStart;
 import io.registrar.spi.RegistryName;
 import java.nio.file.Files;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.registrar.leader.internal.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.registrar.internal.elector.settings.SettledStart;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.registrar.server.master;
 
 import io.registrar.RecoveryException;
 import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.elector.settings.RecordNames;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderEnd.Reason;
-import io.registrar.leader.internal.flag.RecordNames;
 import org.jspecify.annotations.Nullable;
 
 /**

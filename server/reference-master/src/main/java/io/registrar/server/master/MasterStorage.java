@@ -1,6 +1,6 @@
 package io.registrar.server.master;
 
-import io.registrar.internal.StorageLocation;
+import io.registrar.internal.elector.storage.StorageLocation;
 import io.registrar.leader.StorageSource;
 import io.registrar.server.master.flag.MasterFlags;
 import io.registrar.server.master.flag.WorkDirectory;

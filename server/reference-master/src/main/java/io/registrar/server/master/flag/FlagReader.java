@@ -4,7 +4,7 @@ import io.registrar.admin.internal.config.AccessFlags;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.internal.base.option.OptionTexts;
 import io.registrar.internal.base.path.GarbledPaths;
-import io.registrar.leader.internal.flag.ElectorOptions;
+import io.registrar.internal.elector.settings.ElectorOptions;
 import io.registrar.leader.internal.flag.FlagArguments;
 import io.registrar.leader.internal.flag.FlagTexts;
 import io.registrar.leader.internal.flag.HelpText;

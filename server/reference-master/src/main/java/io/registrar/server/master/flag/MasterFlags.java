@@ -1,15 +1,15 @@
 package io.registrar.server.master.flag;
 
-import static io.registrar.leader.internal.flag.ElectorOptions.AUDIT_RETENTION;
-import static io.registrar.leader.internal.flag.ElectorOptions.COPY_AGE;
-import static io.registrar.leader.internal.flag.ElectorOptions.CRASH_DETECTION;
-import static io.registrar.leader.internal.flag.ElectorOptions.FETCH_TIMEOUT;
-import static io.registrar.leader.internal.flag.ElectorOptions.NEVER_LEAD;
-import static io.registrar.leader.internal.flag.ElectorOptions.OPERATION_LIMIT;
-import static io.registrar.leader.internal.flag.ElectorOptions.QUEUE_CAPACITY;
-import static io.registrar.leader.internal.flag.ElectorOptions.REGISTRY_NAME;
-import static io.registrar.leader.internal.flag.ElectorOptions.SET_ASIDE;
-import static io.registrar.leader.internal.flag.ElectorOptions.STORE_TIMEOUT;
+import static io.registrar.internal.elector.settings.ElectorOptions.AUDIT_RETENTION;
+import static io.registrar.internal.elector.settings.ElectorOptions.COPY_AGE;
+import static io.registrar.internal.elector.settings.ElectorOptions.CRASH_DETECTION;
+import static io.registrar.internal.elector.settings.ElectorOptions.FETCH_TIMEOUT;
+import static io.registrar.internal.elector.settings.ElectorOptions.NEVER_LEAD;
+import static io.registrar.internal.elector.settings.ElectorOptions.OPERATION_LIMIT;
+import static io.registrar.internal.elector.settings.ElectorOptions.QUEUE_CAPACITY;
+import static io.registrar.internal.elector.settings.ElectorOptions.REGISTRY_NAME;
+import static io.registrar.internal.elector.settings.ElectorOptions.SET_ASIDE;
+import static io.registrar.internal.elector.settings.ElectorOptions.STORE_TIMEOUT;
 
 import io.registrar.admin.internal.config.AccessFlags;
 import io.registrar.admin.internal.config.AdminSettings;
@@ -17,8 +17,8 @@ import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.admin.internal.config.LogLevel;
 import io.registrar.admin.internal.config.RetentionFlags;
 import io.registrar.failover.FailoverOptions;
+import io.registrar.internal.elector.settings.ElectorOptions;
 import io.registrar.leader.AfterLostLead;
-import io.registrar.leader.internal.flag.ElectorOptions;
 import io.registrar.leader.internal.flag.FlagTexts;
 import io.registrar.operation.RegisterAgent;
 import io.registrar.spi.StorageOption;

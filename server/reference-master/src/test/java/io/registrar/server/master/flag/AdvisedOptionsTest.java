@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.admin.internal.config.EmbedderFlags;
 import io.registrar.fixture.checkout.Checkout;
-import io.registrar.leader.internal.flag.ElectorOptions;
+import io.registrar.internal.elector.settings.ElectorOptions;
 import io.registrar.leader.internal.flag.FlagTexts;
 import io.registrar.spi.StorageOption;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.registrar.admin.internal.config.LogLevel;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.failover.RateLimit;
 import io.registrar.failover.RemovalShare;
-import io.registrar.leader.internal.flag.ElectorOptions;
+import io.registrar.internal.elector.settings.ElectorOptions;
 import io.registrar.memory.InMemoryStorageProvider;
 import io.registrar.operation.RegisterAgent;
 import io.registrar.spi.StorageCatalog;

@@ -1,0 +1,2 @@
+/** The elector's settings, and the options that set them. */
+package io.registrar.internal.elector.settings;

@@ -1,2 +1,0 @@
-/** Keeps a standby's copy of the records current; begin at {@code LocalCopy}. */
-package io.registrar.internal.follow;

@@ -1,5 +1,0 @@
-/**
- * Crash detection: a leader holds a port open, and a standby that is refused there ends its
- * leadership without waiting for the lease. Begin at {@link CrashDetection}.
- */
-package io.registrar.leader.internal.crash;

@@ -1,5 +1,0 @@
-/**
- * The storage that an elector has open, and this master's place in its election. Nothing here knows
- * of terms or campaigns.
- */
-package io.registrar.leader.internal.storage;
