@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.failover.AgentFailover;
 import io.registrar.failover.FailoverOptions;
+import io.registrar.internal.tools.inspect.RegistryCheck;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.UpdateWeights;

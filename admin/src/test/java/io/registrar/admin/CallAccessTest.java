@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.UnreachableException;
 import io.registrar.fixture.https.HttpsStub;
 import io.registrar.internal.base.net.TlsMaterial;
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import io.registrar.leader.LeaderElector;
 import java.net.URI;
 import java.net.http.HttpClient;

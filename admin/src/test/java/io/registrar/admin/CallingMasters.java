@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.RegistrarObserver;
 import io.registrar.admin.EmbeddedMaster.Note;
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.NamedOperation;
 import io.registrar.memory.SharedMemory;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.fixture.net.FreePorts;
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import io.registrar.record.SetAside;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.admin.EmbeddedMaster.Note;
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;

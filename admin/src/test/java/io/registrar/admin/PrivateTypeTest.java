@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.admin.EmbeddedMaster.Note;
-import io.registrar.internal.login.DrawnSecret;
 import io.registrar.internal.registrar.request.Receipt;
+import io.registrar.internal.tools.login.DrawnSecret;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;

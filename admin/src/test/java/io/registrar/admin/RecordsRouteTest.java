@@ -11,7 +11,7 @@ import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.net.Requests;
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import io.registrar.leader.LeaderElector;
 import io.registrar.record.Codec;
 import io.registrar.record.RecordType;

@@ -3,7 +3,7 @@ package io.registrar.cli.inspect;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.OutputForm;
-import io.registrar.internal.audit.HistoryFilter;
+import io.registrar.internal.tools.inspect.HistoryFilter;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.RecordType;
 import io.registrar.snapshot.Selection;

@@ -1,10 +1,10 @@
 package io.registrar.cli.inspect;
 
-import io.registrar.RegistryCheck;
 import io.registrar.RegistryHead;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.internal.base.backend.DamageAdvice;
+import io.registrar.internal.tools.inspect.RegistryCheck;
 import io.registrar.snapshot.Selection;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.StorageCatalog;

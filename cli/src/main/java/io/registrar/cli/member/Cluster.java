@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.registrar.cli.inspect.Cells;
-import io.registrar.internal.standing.LostDisks;
+import io.registrar.internal.tools.inspect.LostDisks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

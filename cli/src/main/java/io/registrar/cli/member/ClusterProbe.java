@@ -2,8 +2,8 @@ package io.registrar.cli.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.cli.CannotRunException;
-import io.registrar.internal.MasterUrls;
 import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.tools.login.MasterUrls;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.cli.inspect.Cells;
-import io.registrar.internal.standing.LostDisks;
+import io.registrar.internal.tools.inspect.LostDisks;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.registrar.cli.member;
 
-import io.registrar.internal.login.MasterAccess;
+import io.registrar.internal.tools.login.MasterAccess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;

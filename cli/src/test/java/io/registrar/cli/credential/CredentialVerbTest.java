@@ -2,7 +2,7 @@ package io.registrar.cli.credential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

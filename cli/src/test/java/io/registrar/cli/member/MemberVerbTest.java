@@ -9,7 +9,7 @@ import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.SingleVerb;
 import io.registrar.cli.StubServers;
-import io.registrar.internal.login.MasterAccess;
+import io.registrar.internal.tools.login.MasterAccess;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;

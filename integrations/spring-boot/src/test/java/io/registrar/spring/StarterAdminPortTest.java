@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.net.Requests;
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.registrar.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.net.Requests;
-import io.registrar.internal.login.Login;
+import io.registrar.internal.tools.login.Login;
 import io.registrar.server.master.Main;
 import io.registrar.tck.fault.ChildJvm;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.registrar.admin.internal.access;
 
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.UUID;

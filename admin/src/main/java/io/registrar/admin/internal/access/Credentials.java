@@ -1,8 +1,8 @@
 package io.registrar.admin.internal.access;
 
-import io.registrar.internal.Role;
 import io.registrar.internal.base.disk.SavedText;
-import io.registrar.internal.login.Login;
+import io.registrar.internal.tools.login.Login;
+import io.registrar.internal.tools.login.Role;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.registrar.admin.internal.access;
 
-import io.registrar.internal.Role;
+import io.registrar.internal.tools.login.Role;
 
 /**
  * An authenticated caller.

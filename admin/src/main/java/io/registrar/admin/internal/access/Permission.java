@@ -1,6 +1,6 @@
 package io.registrar.admin.internal.access;
 
-import io.registrar.internal.Role;
+import io.registrar.internal.tools.login.Role;
 import java.util.function.Supplier;
 
 /** The permission that a route requires. */

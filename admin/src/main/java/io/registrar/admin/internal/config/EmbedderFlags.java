@@ -1,6 +1,6 @@
 package io.registrar.admin.internal.config;
 
-import io.registrar.leader.internal.flag.AdminOptions;
+import io.registrar.internal.tools.flag.AdminOptions;
 import io.registrar.spi.StorageOption;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.registrar.admin.internal.access.Authorizer;
 import io.registrar.admin.internal.access.TlsFiles;
-import io.registrar.micrometer.internal.Gauges;
+import io.registrar.internal.tools.meter.Gauges;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.registrar.admin.internal.state;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.config.RetentionFlags;
 import io.registrar.internal.elector.view.ElectorView;
-import io.registrar.leader.internal.BackupInterval;
+import io.registrar.internal.tools.meter.BackupInterval;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

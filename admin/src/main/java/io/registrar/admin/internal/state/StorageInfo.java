@@ -4,7 +4,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistryHead;
 import io.registrar.internal.elector.storage.Placement;
 import io.registrar.internal.elector.view.ElectorView;
-import io.registrar.internal.standing.LostDisks;
+import io.registrar.internal.tools.inspect.LostDisks;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.MembershipAdmin;

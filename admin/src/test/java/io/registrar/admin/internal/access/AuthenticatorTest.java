@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.admin.internal.config.EmbedderOptions;
-import io.registrar.internal.Role;
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
+import io.registrar.internal.tools.login.Role;
 import io.registrar.spi.OptionSpelling;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.registrar.admin.internal.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.admin.internal.config.AccessFlags;
-import io.registrar.internal.Role;
 import io.registrar.internal.base.option.OptionTexts;
+import io.registrar.internal.tools.login.Role;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
 import java.io.IOException;

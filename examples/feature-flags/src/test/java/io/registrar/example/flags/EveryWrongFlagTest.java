@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.admin.internal.config.EmbedderFlags;
 import io.registrar.internal.elector.settings.ElectorOptions;
-import io.registrar.leader.internal.flag.AdminOptions;
-import io.registrar.leader.internal.flag.FlagTexts;
-import io.registrar.leader.internal.flag.KnownFlags;
+import io.registrar.internal.tools.flag.AdminOptions;
+import io.registrar.internal.tools.flag.FlagTexts;
+import io.registrar.internal.tools.flag.KnownFlags;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.registrar.server.fleet;
 
-import io.registrar.internal.MasterUrls;
-import io.registrar.internal.login.MasterAccess;
+import io.registrar.internal.tools.login.MasterAccess;
+import io.registrar.internal.tools.login.MasterUrls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

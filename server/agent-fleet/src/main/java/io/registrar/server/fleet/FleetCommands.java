@@ -1,7 +1,7 @@
 package io.registrar.server.fleet;
 
 import io.registrar.internal.base.thread.Daemons;
-import io.registrar.internal.login.MasterAccess;
+import io.registrar.internal.tools.login.MasterAccess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;

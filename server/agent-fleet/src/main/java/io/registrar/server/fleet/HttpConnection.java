@@ -1,6 +1,6 @@
 package io.registrar.server.fleet;
 
-import io.registrar.internal.MasterUrls;
+import io.registrar.internal.tools.login.MasterUrls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -2,8 +2,8 @@ package io.registrar.server.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.registrar.internal.MasterUrls;
 import io.registrar.internal.base.net.SchemeMismatchException;
+import io.registrar.internal.tools.login.MasterUrls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

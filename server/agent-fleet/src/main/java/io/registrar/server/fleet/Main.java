@@ -1,12 +1,12 @@
 package io.registrar.server.fleet;
 
-import io.registrar.internal.MasterUrls;
-import io.registrar.internal.WrongArguments;
 import io.registrar.internal.base.disk.NamedFiles;
 import io.registrar.internal.base.message.Causes;
 import io.registrar.internal.base.value.PathText;
 import io.registrar.internal.base.value.ShownText;
-import io.registrar.internal.login.MasterAccess;
+import io.registrar.internal.tools.flag.WrongArguments;
+import io.registrar.internal.tools.login.MasterAccess;
+import io.registrar.internal.tools.login.MasterUrls;
 import io.registrar.spi.DurationText;
 import java.io.IOException;
 import java.net.ConnectException;

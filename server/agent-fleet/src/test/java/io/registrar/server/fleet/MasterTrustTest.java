@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIOException;
 
 import io.registrar.fixture.https.HttpsStub;
-import io.registrar.internal.login.Login;
-import io.registrar.internal.login.MasterAccess;
+import io.registrar.internal.tools.login.Login;
+import io.registrar.internal.tools.login.MasterAccess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import io.registrar.spi.StorageCatalog;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.registrar.server.master;
 
-import io.registrar.internal.login.DrawnSecret;
+import io.registrar.internal.tools.login.DrawnSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

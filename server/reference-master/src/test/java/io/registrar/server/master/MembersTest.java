@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.fixture.net.Requests;
-import io.registrar.internal.Role;
+import io.registrar.internal.tools.login.Role;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.memory.InMemoryStorageProvider;
 import io.registrar.spi.MembershipAdmin;

@@ -4,7 +4,7 @@ import io.registrar.failover.FailoverOptions;
 import io.registrar.failover.RateLimit;
 import io.registrar.failover.RemovalShare;
 import io.registrar.internal.base.option.OptionTexts;
-import io.registrar.leader.internal.flag.FlagTexts;
+import io.registrar.internal.tools.flag.FlagTexts;
 import io.registrar.spi.StorageOption;
 import java.time.Duration;
 import java.util.List;

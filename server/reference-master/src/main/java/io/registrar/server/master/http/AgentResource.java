@@ -14,7 +14,7 @@ import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.RequestBody;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.internal.Role;
+import io.registrar.internal.tools.login.Role;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.MarkAgentGone;
 import io.registrar.operation.MarkAgentReachable;

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.registrar.admin.internal.metric.AdminMeters;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.micrometer.internal.Gauges;
+import io.registrar.internal.tools.meter.Gauges;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
 import io.registrar.server.master.AgentReregistration;

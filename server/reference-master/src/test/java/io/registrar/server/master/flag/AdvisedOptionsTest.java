@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.admin.internal.config.EmbedderFlags;
 import io.registrar.fixture.checkout.Checkout;
 import io.registrar.internal.elector.settings.ElectorOptions;
-import io.registrar.leader.internal.flag.FlagTexts;
+import io.registrar.internal.tools.flag.FlagTexts;
 import io.registrar.spi.StorageOption;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.registrar.server.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.internal.login.DrawnSecret;
-import io.registrar.internal.login.MasterAccess;
+import io.registrar.internal.tools.login.DrawnSecret;
+import io.registrar.internal.tools.login.MasterAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

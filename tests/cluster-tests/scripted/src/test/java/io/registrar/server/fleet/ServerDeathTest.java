@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.fixture.net.Requests;
 import io.registrar.fixture.sql.PostgresServer;
-import io.registrar.internal.login.MasterAccess;
+import io.registrar.internal.tools.login.MasterAccess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,2 +1,0 @@
-/** Appends to the history, and keeps it within its limits. */
-package io.registrar.internal.audit;

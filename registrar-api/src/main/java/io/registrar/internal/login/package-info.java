@@ -1,2 +1,0 @@
-/** Internal: generated secrets, a client's credentials, and keys and certificates in PEM. */
-package io.registrar.internal.login;

@@ -1,0 +1,2 @@
+/** Reads a program's flags from its command line, its environment and a file. */
+package io.registrar.internal.tools.flag;

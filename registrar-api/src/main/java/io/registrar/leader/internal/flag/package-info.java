@@ -1,2 +1,0 @@
-/** Reads a program's flags from its command line, its environment and a file. */
-package io.registrar.leader.internal.flag;

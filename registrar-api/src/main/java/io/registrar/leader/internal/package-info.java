@@ -1,2 +1,0 @@
-/** What an elector shares with metrics and the admin port. Any release may change it. */
-package io.registrar.leader.internal;
