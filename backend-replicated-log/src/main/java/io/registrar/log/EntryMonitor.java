@@ -3,7 +3,7 @@ package io.registrar.log;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.ReplicaEvent;
-import io.registrar.log.internal.runtime.ReplicaListener;
+import io.registrar.log.internal.runtime.loop.ReplicaListener;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.MemberId;

@@ -5,7 +5,7 @@ import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaEvent;
-import io.registrar.log.internal.runtime.ReplicaLoop;
+import io.registrar.log.internal.runtime.loop.ReplicaLoop;
 import io.registrar.log.paxos.Position;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;

@@ -9,7 +9,7 @@ import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.runtime.LogNode;
-import io.registrar.log.internal.runtime.ReplicaListener;
+import io.registrar.log.internal.runtime.loop.ReplicaListener;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.replica.ReplicaStatus;

@@ -3,7 +3,7 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.log.internal.runtime.SurvivingLog;
+import io.registrar.log.internal.runtime.offline.SurvivingLog;
 import io.registrar.log.node.Pace;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.StorageSession;

@@ -14,7 +14,7 @@ import io.registrar.RegistryMove;
 import io.registrar.RegistryOrigin;
 import io.registrar.fixture.net.FreePorts;
 import io.registrar.log.LogCapture;
-import io.registrar.log.internal.runtime.SurvivingLog;
+import io.registrar.log.internal.runtime.offline.SurvivingLog;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.operation.AdmitAgent;
@@ -63,7 +63,7 @@ class StaleLogTest {
     List<LogStorage> old = List.of(listed("old-1", 1), listed("old-2", 2), listed("old-3", 3));
     EnsembleTest.put(EnsembleTest.lead(old.get(1)), "old", "1");
     old.forEach(LogStorage::close);
-    notices = new LogCapture("io.registrar.log.internal.runtime.NoticeLog");
+    notices = new LogCapture("io.registrar.log.internal.runtime.loop.NoticeLog");
   }
 
   @AfterEach

@@ -2,6 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.runtime.offline.EnsembleFile;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;

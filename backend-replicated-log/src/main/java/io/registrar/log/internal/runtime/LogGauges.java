@@ -1,6 +1,9 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.runtime.loop.PeerMetrics;
+import io.registrar.log.internal.runtime.loop.ReplicaLoop;
+import io.registrar.log.internal.runtime.monitor.ConnectionMonitor;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaStatus;

@@ -2,6 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import io.registrar.internal.base.thread.Daemons;
 import io.registrar.internal.base.thread.SurvivingTask;
+import io.registrar.log.internal.runtime.loop.ReplicaLoop;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.port.OfflineLog;
+import io.registrar.log.internal.runtime.offline.EnsembleFile;
 import io.registrar.log.node.LogOptions;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.internal.base.message.ThrottledLog;
+import io.registrar.log.internal.runtime.loop.DiskDelay;
 import io.registrar.log.internal.transport.PeerState;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;

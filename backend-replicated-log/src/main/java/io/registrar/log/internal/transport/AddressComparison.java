@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.log.internal.transport.socket.ConnectionThreads;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -4,6 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.transport.socket.ConnectionRejectedException;
+import io.registrar.log.internal.transport.socket.NetworkOptions;
+import io.registrar.log.internal.transport.socket.RejectReason;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import java.net.InetAddress;

@@ -1,5 +1,15 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.log.internal.transport.client.ClientHandshake;
+import io.registrar.log.internal.transport.socket.Connection;
+import io.registrar.log.internal.transport.socket.ConnectionFailures;
+import io.registrar.log.internal.transport.socket.ConnectionLimiter;
+import io.registrar.log.internal.transport.socket.ConnectionRejectedException;
+import io.registrar.log.internal.transport.socket.NetworkMeter;
+import io.registrar.log.internal.transport.socket.Packet;
+import io.registrar.log.internal.transport.socket.RejectReason;
+import io.registrar.log.internal.transport.socket.TlsMismatchException;
+import io.registrar.log.internal.transport.socket.Transport;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 import java.net.Socket;

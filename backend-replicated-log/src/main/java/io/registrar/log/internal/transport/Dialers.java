@@ -1,5 +1,7 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.log.internal.transport.socket.ConnectionThreads;
+import io.registrar.log.internal.transport.socket.Connector;
 import io.registrar.log.paxos.MemberId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

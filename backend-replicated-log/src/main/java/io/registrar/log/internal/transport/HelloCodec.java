@@ -1,5 +1,8 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.log.internal.transport.socket.AddressCodec;
+import io.registrar.log.internal.transport.socket.ConnectionRejectedException;
+import io.registrar.log.internal.transport.socket.RejectReason;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Incarnation;
 import io.registrar.log.paxos.Member;

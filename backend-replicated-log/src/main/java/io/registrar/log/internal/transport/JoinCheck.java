@@ -1,6 +1,7 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.log.internal.port.AddressBook;
+import io.registrar.log.internal.transport.socket.ConnectionRejectedException;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import java.net.InetAddress;

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.log.internal.transport.socket.RejectReason;
 import io.registrar.log.paxos.MemberId;
 import java.util.Map;
 import java.util.SortedMap;

@@ -1,6 +1,14 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.log.internal.port.AddressBook;
+import io.registrar.log.internal.transport.socket.AddressCodec;
+import io.registrar.log.internal.transport.socket.Connection;
+import io.registrar.log.internal.transport.socket.ConnectionRejectedException;
+import io.registrar.log.internal.transport.socket.ConnectionThreads;
+import io.registrar.log.internal.transport.socket.NetworkMeter;
+import io.registrar.log.internal.transport.socket.NetworkOptions;
+import io.registrar.log.internal.transport.socket.Packet;
+import io.registrar.log.internal.transport.socket.RejectReason;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;

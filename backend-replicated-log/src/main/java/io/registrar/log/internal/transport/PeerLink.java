@@ -2,6 +2,9 @@ package io.registrar.log.internal.transport;
 
 import static java.util.Comparator.naturalOrder;
 
+import io.registrar.log.internal.transport.socket.NetworkMeter;
+import io.registrar.log.internal.transport.socket.NetworkTiming;
+import io.registrar.log.internal.transport.socket.Packet;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;

@@ -1,5 +1,9 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.log.internal.transport.socket.Connection;
+import io.registrar.log.internal.transport.socket.ConnectionFailures;
+import io.registrar.log.internal.transport.socket.ConnectionRejectedException;
+import io.registrar.log.internal.transport.socket.Packet;
 import java.io.IOException;
 
 /** The read loop of a member connection after the handshake. */

@@ -1,6 +1,12 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.internal.base.message.Causes;
+import io.registrar.log.internal.transport.socket.AckDelay;
+import io.registrar.log.internal.transport.socket.Connection;
+import io.registrar.log.internal.transport.socket.ConnectionThreads;
+import io.registrar.log.internal.transport.socket.NetworkLimits;
+import io.registrar.log.internal.transport.socket.NetworkTiming;
+import io.registrar.log.internal.transport.socket.Packet;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 import java.time.Duration;

@@ -9,6 +9,7 @@ import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.tls.CertificateAuthority;
 import io.registrar.log.LogCapture;
 import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.runtime.monitor.MajorityMonitor;
 import io.registrar.log.net.Security;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.node.Pace;

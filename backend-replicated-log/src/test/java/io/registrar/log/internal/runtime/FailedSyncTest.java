@@ -7,6 +7,8 @@ import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.runtime.loop.ReplicaListener;
+import io.registrar.log.internal.runtime.loop.ReplicaLoop;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.transport.NoPeers;
 import io.registrar.log.paxos.Bytes;

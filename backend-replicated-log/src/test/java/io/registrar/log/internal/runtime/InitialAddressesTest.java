@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.runtime.offline.EnsembleFile;
 import io.registrar.log.net.Security;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.node.Pace;

@@ -2,6 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.internal.port.AddressBook;
+import io.registrar.log.internal.runtime.offline.EnsembleMemory;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Membership;
 import java.util.Optional;

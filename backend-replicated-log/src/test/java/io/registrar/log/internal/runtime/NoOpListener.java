@@ -2,6 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.ReplicaEvent;
+import io.registrar.log.internal.runtime.loop.ReplicaListener;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.MemberId;

@@ -2,6 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.log.internal.runtime.loop.DiskDelay;
 import io.registrar.log.internal.transport.PeerState;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;

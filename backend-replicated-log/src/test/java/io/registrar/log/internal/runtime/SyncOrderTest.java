@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.junit.Search;
 import io.registrar.fixture.junit.ThisRun;
+import io.registrar.log.internal.runtime.loop.SyncHistory;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;

@@ -6,6 +6,7 @@ import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.ReplicaEvent;
 import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.runtime.loop.ReplicaLoop;
 import io.registrar.log.internal.storage.SegmentedStore;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;

@@ -2,6 +2,9 @@ package io.registrar.log.internal.transport;
 
 import io.registrar.log.StoredForms;
 import io.registrar.log.internal.port.ClientRequest;
+import io.registrar.log.internal.transport.client.ClientRequestCodec;
+import io.registrar.log.internal.transport.socket.AddressCodec;
+import io.registrar.log.internal.transport.socket.Packet;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Incarnation;
 import io.registrar.log.paxos.Member;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.net.FreePorts;
 import io.registrar.log.internal.port.AddressBook;
+import io.registrar.log.internal.transport.socket.RejectReason;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;

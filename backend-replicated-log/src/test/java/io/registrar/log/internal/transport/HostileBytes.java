@@ -1,5 +1,7 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.log.internal.transport.socket.Connection;
+import io.registrar.log.internal.transport.socket.Packet;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Incarnation;
 import io.registrar.log.paxos.Member;

@@ -2,6 +2,7 @@ package io.registrar.log.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.log.internal.transport.socket.NetworkOptions;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Incarnation;
 import io.registrar.log.paxos.Member;

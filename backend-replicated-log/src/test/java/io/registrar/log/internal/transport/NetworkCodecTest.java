@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.log.internal.port.ClientRequest;
+import io.registrar.log.internal.transport.client.ClientRequestCodec;
+import io.registrar.log.internal.transport.socket.ConnectionRejectedException;
+import io.registrar.log.internal.transport.socket.RejectReason;
 import io.registrar.log.paxos.Incarnation;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;

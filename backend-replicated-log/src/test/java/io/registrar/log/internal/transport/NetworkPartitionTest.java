@@ -5,6 +5,8 @@ import static io.registrar.log.internal.transport.TestPeer.awaitDelivery;
 import static io.registrar.log.internal.transport.TestPeer.options;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.log.internal.transport.socket.NetworkLimits;
+import io.registrar.log.internal.transport.socket.NetworkTiming;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.Direction;

@@ -1,5 +1,12 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.log.internal.transport.socket.Connection;
+import io.registrar.log.internal.transport.socket.ConnectionRejectedException;
+import io.registrar.log.internal.transport.socket.Connector;
+import io.registrar.log.internal.transport.socket.NetworkLimits;
+import io.registrar.log.internal.transport.socket.NetworkOptions;
+import io.registrar.log.internal.transport.socket.Packet;
+import io.registrar.log.internal.transport.socket.Transport;
 import io.registrar.log.net.Security;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Incarnation;

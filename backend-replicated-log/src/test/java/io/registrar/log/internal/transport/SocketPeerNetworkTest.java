@@ -7,6 +7,12 @@ import static io.registrar.log.internal.transport.TestPeer.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.log.internal.transport.socket.AddressCodec;
+import io.registrar.log.internal.transport.socket.Connection;
+import io.registrar.log.internal.transport.socket.NetworkOptions;
+import io.registrar.log.internal.transport.socket.NetworkTiming;
+import io.registrar.log.internal.transport.socket.Packet;
+import io.registrar.log.internal.transport.socket.RejectReason;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Incarnation;

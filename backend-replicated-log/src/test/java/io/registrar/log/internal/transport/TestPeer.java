@@ -1,5 +1,9 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.log.internal.transport.socket.NetworkLimits;
+import io.registrar.log.internal.transport.socket.NetworkOptions;
+import io.registrar.log.internal.transport.socket.NetworkTiming;
+import io.registrar.log.internal.transport.socket.RejectReason;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.Incarnation;

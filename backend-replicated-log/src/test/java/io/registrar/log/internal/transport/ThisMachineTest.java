@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.registrar.internal.base.net.ThisMachine;
+import io.registrar.log.internal.transport.socket.NetworkOptions;
 import io.registrar.log.net.Security;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;

@@ -1,0 +1,2 @@
+/** What a member's directory says before the log runs: its ensemble, and whether it may found a log or recover one. */
+package io.registrar.log.internal.runtime.offline;

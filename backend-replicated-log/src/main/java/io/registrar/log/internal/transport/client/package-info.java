@@ -1,0 +1,2 @@
+/** A client's requests to a member, and their answers. */
+package io.registrar.log.internal.transport.client;
