@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
-import io.registrar.leveldb.GuardedDatabase.EngineException;
+import io.registrar.leveldb.internal.engine.GuardedDatabase;
+import io.registrar.leveldb.internal.engine.GuardedDatabase.EngineException;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.leveldb.internal.files.LevelDbChecksum;
 import io.registrar.spi.RecordKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -2,7 +2,10 @@ package io.registrar.leveldb;
 
 import io.registrar.internal.base.backend.EmptiedFile;
 import io.registrar.internal.base.disk.OpenedDirectory;
-import io.registrar.leveldb.GuardedDatabase.EngineException;
+import io.registrar.leveldb.internal.engine.Engines;
+import io.registrar.leveldb.internal.engine.GuardedDatabase.EngineException;
+import io.registrar.leveldb.internal.files.FirstBytesWatch;
+import io.registrar.leveldb.internal.files.LiveFiles;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;

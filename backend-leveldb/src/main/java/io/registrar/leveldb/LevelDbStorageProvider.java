@@ -2,6 +2,9 @@ package io.registrar.leveldb;
 
 import io.registrar.internal.base.path.GarbledPaths;
 import io.registrar.internal.base.path.OddPaths;
+import io.registrar.leveldb.internal.engine.EngineChoice;
+import io.registrar.leveldb.internal.engine.Engines;
+import io.registrar.leveldb.internal.engine.Platform;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;

@@ -5,6 +5,7 @@ import io.registrar.internal.base.disk.Denials;
 import io.registrar.internal.base.disk.FileErrors;
 import io.registrar.internal.base.disk.Presence;
 import io.registrar.internal.base.disk.SyncedFiles;
+import io.registrar.leveldb.internal.files.StoreFiles;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;

@@ -4,6 +4,8 @@ import io.registrar.disk.DurableNames;
 import io.registrar.internal.base.disk.OpenedDirectory;
 import io.registrar.internal.base.disk.OwnerOnly;
 import io.registrar.internal.base.disk.Presence;
+import io.registrar.leveldb.internal.files.AcknowledgedMark;
+import io.registrar.leveldb.internal.files.StoreFiles;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;

@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.leveldb.internal.files.StoreFiles;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.nio.file.FileStore;

@@ -3,6 +3,7 @@ package io.registrar.leveldb;
 import static io.registrar.leveldb.TestStores.SOON;
 import static io.registrar.leveldb.TestStores.put;
 
+import io.registrar.leveldb.internal.engine.MergingEngine;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;

@@ -5,6 +5,8 @@ import static io.registrar.leveldb.TestStores.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.leveldb.internal.engine.EngineChoice;
+import io.registrar.leveldb.internal.engine.Engines;
 import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;

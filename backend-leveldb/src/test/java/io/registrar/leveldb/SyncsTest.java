@@ -3,6 +3,10 @@ package io.registrar.leveldb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.fixture.disk.WatchedDisk;
+import io.registrar.leveldb.internal.files.AcknowledgedMark;
+import io.registrar.leveldb.internal.files.PageCache;
+import io.registrar.leveldb.internal.files.StoreCheck;
+import io.registrar.leveldb.internal.files.TablePadding;
 import io.registrar.leveldb.internal.javaengine.JavaEngineFileNames;
 import io.registrar.spi.RegistryName;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.leveldb.internal.engine.Engines;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;

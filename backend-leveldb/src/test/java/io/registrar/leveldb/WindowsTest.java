@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.registrar.leveldb.internal.engine.Platform;
+import io.registrar.leveldb.internal.files.AcknowledgedMark;
+import io.registrar.leveldb.internal.files.StoreFiles;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Snapshot;
