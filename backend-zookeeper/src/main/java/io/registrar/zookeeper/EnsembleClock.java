@@ -1,6 +1,9 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.support.Deadline;
+import io.registrar.zookeeper.internal.client.EnsembleClient;
+import io.registrar.zookeeper.internal.client.NoAnswerException;
+import io.registrar.zookeeper.internal.node.Layout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

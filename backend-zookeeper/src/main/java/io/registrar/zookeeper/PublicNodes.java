@@ -2,6 +2,9 @@ package io.registrar.zookeeper;
 
 import io.registrar.internal.base.message.Causes;
 import io.registrar.internal.base.thread.Daemons;
+import io.registrar.zookeeper.internal.client.Access;
+import io.registrar.zookeeper.internal.client.EnsembleClient;
+import io.registrar.zookeeper.internal.node.Layout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

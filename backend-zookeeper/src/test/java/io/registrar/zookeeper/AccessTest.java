@@ -17,6 +17,7 @@ import io.registrar.spi.StorageSettings;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
+import io.registrar.zookeeper.internal.client.Access;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
+import io.registrar.zookeeper.internal.client.ConnectionSettings;
+import io.registrar.zookeeper.internal.client.EnsembleClient;
+import io.registrar.zookeeper.internal.node.Layout;
+import io.registrar.zookeeper.internal.node.TreeFormat;
+import io.registrar.zookeeper.internal.write.MessageBudget;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.List;

@@ -11,6 +11,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
+import io.registrar.zookeeper.internal.client.EnsembleClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,6 +9,8 @@ import io.registrar.fixture.zookeeper.Quorum;
 import io.registrar.spi.Storage;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.zookeeper.internal.client.SingleServerClients;
+import io.registrar.zookeeper.internal.client.ZooKeeperUrl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

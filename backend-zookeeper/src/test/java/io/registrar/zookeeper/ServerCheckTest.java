@@ -12,6 +12,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
 import io.registrar.spi.support.Deadline;
+import io.registrar.zookeeper.internal.client.EnsembleClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

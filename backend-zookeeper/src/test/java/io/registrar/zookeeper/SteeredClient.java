@@ -3,6 +3,10 @@ package io.registrar.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.spi.UnavailableException;
+import io.registrar.zookeeper.internal.client.ConnectionSettings;
+import io.registrar.zookeeper.internal.client.EnsembleClient;
+import io.registrar.zookeeper.internal.election.LastRenewal;
+import io.registrar.zookeeper.internal.election.LatchLeadership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

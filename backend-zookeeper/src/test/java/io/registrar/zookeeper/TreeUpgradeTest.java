@@ -10,6 +10,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
+import io.registrar.zookeeper.internal.node.TreeFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

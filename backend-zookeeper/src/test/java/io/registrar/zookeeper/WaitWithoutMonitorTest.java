@@ -8,6 +8,7 @@ import io.registrar.internal.base.backend.CallGate;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.zookeeper.internal.client.Connectivity;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.nio.file.Path;

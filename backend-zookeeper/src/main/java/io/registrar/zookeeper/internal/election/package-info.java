@@ -1,0 +1,2 @@
+/** The election, by ephemeral nodes. Begin at {@code LatchElection}. */
+package io.registrar.zookeeper.internal.election;

@@ -1,0 +1,2 @@
+/** Fences and commits. Begin at {@code ZooKeeperSession}. */
+package io.registrar.zookeeper.internal.write;
