@@ -2,6 +2,9 @@ package io.registrar.jdbc;
 
 import io.registrar.internal.base.library.Library;
 import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.connection.JdbcOptions;
+import io.registrar.jdbc.internal.connection.JdbcSettings;
+import io.registrar.jdbc.internal.connection.LoginSupply;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;

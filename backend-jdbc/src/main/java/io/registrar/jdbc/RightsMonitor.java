@@ -2,6 +2,8 @@ package io.registrar.jdbc;
 
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.connection.Database;
+import io.registrar.jdbc.internal.connection.ServerWarnings;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;

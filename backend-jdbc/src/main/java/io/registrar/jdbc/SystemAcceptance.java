@@ -6,6 +6,8 @@ import io.registrar.jdbc.internal.ServerReplacements;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.UnfitServerException;
+import io.registrar.jdbc.internal.connection.Database;
+import io.registrar.jdbc.internal.connection.HostConnector;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.registrar.jdbc.LeaseSite.Engine;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.Sql;
+import io.registrar.jdbc.internal.connection.Database;
+import io.registrar.jdbc.internal.connection.HostConnector;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;

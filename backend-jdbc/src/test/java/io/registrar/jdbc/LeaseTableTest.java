@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.jdbc.LeaseSite.Engine;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Dialect;
+import io.registrar.jdbc.internal.election.LeaseMonitor;
+import io.registrar.jdbc.internal.election.LeaseTable;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;

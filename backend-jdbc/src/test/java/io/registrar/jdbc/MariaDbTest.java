@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.Sql;
+import io.registrar.jdbc.internal.connection.JdbcOptions;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;

@@ -8,6 +8,8 @@ import io.registrar.fixture.sql.Pgpool;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.connection.HeadTable;
+import io.registrar.jdbc.internal.election.LeaseTable;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;

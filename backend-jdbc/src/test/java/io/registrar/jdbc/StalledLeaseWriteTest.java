@@ -9,6 +9,8 @@ import io.registrar.fixture.sql.MySqlServer;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.jdbc.LeaseSite.Engine;
 import io.registrar.jdbc.internal.BoundedConnection;
+import io.registrar.jdbc.internal.connection.Database;
+import io.registrar.jdbc.internal.election.LeaseTable;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;

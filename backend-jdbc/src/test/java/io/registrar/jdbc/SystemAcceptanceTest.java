@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.Principal;
 import io.registrar.fixture.sql.PostgresServer;
 import io.registrar.internal.base.backend.ReplaceableServer;
+import io.registrar.jdbc.internal.connection.JdbcOptions;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
 import io.registrar.operation.AdmitAgent;
