@@ -11,7 +11,6 @@ import io.registrar.zookeeper.SteeredClient.Request;
 import io.registrar.zookeeper.internal.client.NoAnswerException;
 import io.registrar.zookeeper.internal.election.LastRenewal;
 import io.registrar.zookeeper.internal.election.LatchLeadership;
-import io.registrar.zookeeper.internal.election.SessionLease;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each step of the argument for one holder that {@link SessionLease} gives. */
+/** Each step of the argument for one holder that {@code SessionLease} gives. */
 @Timeout(300)
 @Tag("slow")
 class SessionLeaseTest {

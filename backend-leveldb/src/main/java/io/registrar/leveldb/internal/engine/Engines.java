@@ -1,7 +1,6 @@
 package io.registrar.leveldb.internal.engine;
 
 import io.registrar.internal.base.message.Causes;
-import io.registrar.leveldb.internal.files.TablePadding;
 import io.registrar.leveldb.internal.javaengine.JavaEngineLoader;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.OptionSpelling;
@@ -36,7 +35,7 @@ public final class Engines {
 
     /**
      * Whether it is the native library. That deletes a log before the newest, with its writes,
-     * after it failed to replay it. It also needs each table's {@link TablePadding}.
+     * after it failed to replay it. It also needs each table's {@code TablePadding}.
      */
     default boolean isNative() {
       return false;

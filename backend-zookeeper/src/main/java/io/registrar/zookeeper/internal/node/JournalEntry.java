@@ -1,7 +1,6 @@
 package io.registrar.zookeeper.internal.node;
 
 import io.registrar.spi.DamagedException;
-import io.registrar.zookeeper.internal.write.MessageBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +26,7 @@ public record JournalEntry(long version, long previous, long epoch, Optional<Lis
 
   /**
    * The longest entry, in bytes: over 1,200 names of any length. It may exceed the reservation,
-   * because {@link MessageBudget} also reserves a longest name for each of 4,000 keys or more, and
+   * because {@code MessageBudget} also reserves a longest name for each of 4,000 keys or more, and
    * a commit whose names fit here leaves more than twice this much of that unused.
    */
   private static final int MAX_BYTES = 64 << 10;

@@ -3,7 +3,6 @@ package io.registrar.log.internal.runtime.loop;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.runtime.offline.EnsembleMemory;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.LogBase;
@@ -53,7 +52,7 @@ final class StoreWriter {
 
   private @Nullable Footing lastTruncation;
 
-  /** What the next job saves in the {@link EnsembleMemory}; null if it saves nothing. */
+  /** What the next job saves in the {@code EnsembleMemory}; null if it saves nothing. */
   private @Nullable LogBase ensemble;
 
   /** The job that was handed out and is not collected yet, even if it has ended; null if none. */
@@ -69,7 +68,7 @@ final class StoreWriter {
   private long synced;
 
   /**
-   * The membership that a collected job last saved in the {@link EnsembleMemory}; empty until a job
+   * The membership that a collected job last saved in the {@code EnsembleMemory}; empty until a job
    * has saved one.
    */
   private Optional<Membership> saved = Optional.empty();
@@ -118,12 +117,12 @@ final class StoreWriter {
     truncation = lastTruncation;
   }
 
-  /** Has the next job bring the {@link EnsembleMemory} up to date. */
+  /** Has the next job bring the {@code EnsembleMemory} up to date. */
   void save(LogBase base) {
     ensemble = base;
   }
 
-  /** The membership that the {@link EnsembleMemory} is known to hold. */
+  /** The membership that the {@code EnsembleMemory} is known to hold. */
   Optional<Membership> saved() {
     return saved;
   }

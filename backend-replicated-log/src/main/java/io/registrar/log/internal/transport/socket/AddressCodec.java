@@ -1,7 +1,6 @@
 package io.registrar.log.internal.transport.socket;
 
 import io.registrar.log.internal.port.AddressBook;
-import io.registrar.log.internal.transport.HelloCodec;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import java.io.ByteArrayInputStream;
@@ -24,7 +23,7 @@ public final class AddressCodec {
 
   /**
    * The most bytes of addresses that are written. This keeps a hello, the first message on a
-   * connection, below half of {@link HelloCodec#MOST_BYTES}, which every release accepts. The first
+   * connection, below half of {@code HelloCodec.MOST_BYTES}, which every release accepts. The first
    * 30 addresses fit however long their host names are. {@link AddressBook#mostNeeded} puts the
    * most important addresses first, so only the least important ones are ever left out.
    */

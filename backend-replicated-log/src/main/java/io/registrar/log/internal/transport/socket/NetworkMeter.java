@@ -1,7 +1,6 @@
 package io.registrar.log.internal.transport.socket;
 
 import io.registrar.internal.base.message.ThrottledLog;
-import io.registrar.log.internal.transport.NetworkCounters;
 import io.registrar.log.paxos.MemberId;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -9,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.LoggerFactory;
 
-/** Counts for {@link NetworkCounters}. Thread-safe. */
+/** Counts for {@code NetworkCounters}. Thread-safe. */
 public final class NetworkMeter {
   public final LongAdder framesReceived = new LongAdder();
   public final LongAdder framesDropped = new LongAdder();

@@ -1,6 +1,5 @@
 package io.registrar.log.internal.transport.socket;
 
-import io.registrar.log.internal.transport.PeerState;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -12,7 +11,7 @@ public final class PortMixUp {
 
   private PortMixUp() {}
 
-  /** Whether a text that quotes {@link PeerState#failure} may have this cause. */
+  /** Whether a text that quotes {@code PeerState.failure} may have this cause. */
   public static boolean isNamedIn(String description) {
     return description.contains(LIST_THE_LOGS_PORT);
   }

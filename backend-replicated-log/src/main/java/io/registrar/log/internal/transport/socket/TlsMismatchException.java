@@ -2,7 +2,6 @@ package io.registrar.log.internal.transport.socket;
 
 import io.registrar.internal.base.message.ThrottledLog;
 import io.registrar.internal.base.net.SchemeMismatchException;
-import io.registrar.log.internal.transport.PeerState;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLException;
@@ -49,7 +48,7 @@ public final class TlsMismatchException extends IOException {
         remedy(spelling));
   }
 
-  /** Whether a text that quotes {@link PeerState#failure} has this cause. */
+  /** Whether a text that quotes {@code PeerState.failure} has this cause. */
   public static boolean isNamedIn(String description) {
     return description.contains(CAUSE);
   }
