@@ -63,7 +63,8 @@ public final class Registries {
     return batch;
   }
 
-  public static long commit(StorageSession session, String id, String value) throws StorageException {
+  public static long commit(StorageSession session, String id, String value)
+      throws StorageException {
     return session.commit(put(id, value), TIMEOUT);
   }
 

@@ -82,7 +82,8 @@ public final class Database implements AutoCloseable {
   }
 
   /** Frees the head for a takeover or commit resolution, until the guard is closed. */
-  public Watchdog.Guard watchHead(BoundedConnection waiting, Deadline deadline) throws SQLException {
+  public Watchdog.Guard watchHead(BoundedConnection waiting, Deadline deadline)
+      throws SQLException {
     return headLockMonitor.isPresent() ? headLockMonitor.get().watch(waiting, deadline) : () -> {};
   }
 

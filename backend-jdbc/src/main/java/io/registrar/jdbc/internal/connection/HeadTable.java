@@ -44,7 +44,8 @@ public record HeadTable(Dialect dialect, RegistryName registry) {
   }
 
   /** Invalidates all commits with an earlier guard; empty if the epoch has ended. Idempotent. */
-  public Optional<HeadRow> raiseGuard(Handle handle, long epoch, long commitGuard, ServerState server) {
+  public Optional<HeadRow> raiseGuard(
+      Handle handle, long epoch, long commitGuard, ServerState server) {
     return SqlScripts.row(
         query(handle, Sql.RAISE_GUARD)
             .bind("epoch", epoch)

@@ -39,7 +39,8 @@ public final class WriteConnection {
   }
 
   /** Commits. After an exception the outcome is unknown, unless the server reports a rollback. */
-  public boolean commit(Batch batch, HeadRow known, long next, Deadline deadline) throws SQLException {
+  public boolean commit(Batch batch, HeadRow known, long next, Deadline deadline)
+      throws SQLException {
     try (Watchdog.Guard guard = database.watchCommit(connection, deadline)) {
       return connection.call(deadline, raw -> commit.run(batch, known, next));
     }

@@ -34,7 +34,8 @@ public final class JdbcSession implements StorageSession, OpenRegistry.Resource 
    * @param taken the fence, and the connection to write on
    * @param floor the version that the first commit must exceed
    */
-  public JdbcSession(OpenRegistry storage, JdbcFencing.Taken taken, SessionSnapshot snapshot, long floor) {
+  public JdbcSession(
+      OpenRegistry storage, JdbcFencing.Taken taken, SessionSnapshot snapshot, long floor) {
     this.storage = storage;
     this.database = storage.database();
     this.writer = new ReconnectingWriter(database, taken.writer());

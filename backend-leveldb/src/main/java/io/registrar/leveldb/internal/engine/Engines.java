@@ -61,7 +61,8 @@ public final class Engines {
    *
    * @throws IncompatibleException if it cannot be loaded in this program
    */
-  public static Engine choose(EngineChoice choice, OptionSpelling spelling) throws IncompatibleException {
+  public static Engine choose(EngineChoice choice, OptionSpelling spelling)
+      throws IncompatibleException {
     String remedy = "); use " + spelling.of("leveldb_engine");
     if (choice == EngineChoice.NATIVE) {
       try {

@@ -80,7 +80,8 @@ public final class TestPeer implements AutoCloseable {
     return start(options(id, 0), Optional.of(OURS));
   }
 
-  public static TestPeer start(NetworkOptions options, Optional<EnsembleId> ensemble) throws IOException {
+  public static TestPeer start(NetworkOptions options, Optional<EnsembleId> ensemble)
+      throws IOException {
     return start(options, ensemble, ClusterIdentity.NONE, InetAddress::getAllByName);
   }
 

@@ -255,7 +255,8 @@ public final class EnsembleClient implements AutoCloseable {
   }
 
   /** Retries until a response arrives; only for requests that change nothing. */
-  public MultiResponse callWithRetries(List<Op> request, Deadline deadline) throws NoAnswerException {
+  public MultiResponse callWithRetries(List<Op> request, Deadline deadline)
+      throws NoAnswerException {
     while (true) {
       try {
         return call(request, deadline);

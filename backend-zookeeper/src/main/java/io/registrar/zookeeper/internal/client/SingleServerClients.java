@@ -23,14 +23,16 @@ import org.apache.zookeeper.client.ZKClientConfig;
  *
  * @param address resolved; it keeps the name, which TLS needs to verify the server
  */
-public record SingleServerClients(InetSocketAddress address) implements ZookeeperFactory, HostProvider {
+public record SingleServerClients(InetSocketAddress address)
+    implements ZookeeperFactory, HostProvider {
   /**
    * All servers that a URL lists. Several addresses of one family for a name count as several
    * servers; one IPv4 and one IPv6 address count as one.
    *
    * @throws UnknownHostException if a name cannot be resolved
    */
-  public static List<SingleServerClients> listedIn(ZooKeeperUrl listing) throws UnknownHostException {
+  public static List<SingleServerClients> listedIn(ZooKeeperUrl listing)
+      throws UnknownHostException {
     List<SingleServerClients> all = new ArrayList<>();
     for (InetSocketAddress named : namedIn(listing)) {
       all.addAll(at(named));

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  * @param epoch the committing session's
  * @param names of the nodes that it wrote and deleted; empty if they were too many to keep
  */
-public record JournalEntry(long version, long previous, long epoch, Optional<List<NodeName>> names) {
+public record JournalEntry(
+    long version, long previous, long epoch, Optional<List<NodeName>> names) {
   public static final int SLOTS = 1024;
 
   /** What every request reserves for its entry, in bytes. */

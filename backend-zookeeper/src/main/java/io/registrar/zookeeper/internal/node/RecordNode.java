@@ -32,7 +32,8 @@ public final class RecordNode {
    * @param path the node's path, for the message
    * @throws DamagedException if it is not what was written under this name
    */
-  public static StoredRecord decode(String path, NodeName name, byte[] data) throws DamagedException {
+  public static StoredRecord decode(String path, NodeName name, byte[] data)
+      throws DamagedException {
     NodeChecksum.require(path, data, RecordNode::advice);
     try {
       StoredRecord read = parse(data);

@@ -40,7 +40,8 @@ public final class ConsistentRead {
   private final HeadReader nodes;
   private final RecordWatcher watcher;
 
-  public ConsistentRead(EnsembleClient ensemble, Layout layout, HeadReader nodes, RecordWatcher watcher) {
+  public ConsistentRead(
+      EnsembleClient ensemble, Layout layout, HeadReader nodes, RecordWatcher watcher) {
     this.ensemble = ensemble;
     this.layout = layout;
     this.nodes = nodes;

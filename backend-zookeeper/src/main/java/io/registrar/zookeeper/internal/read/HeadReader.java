@@ -94,7 +94,8 @@ public final class HeadReader {
   }
 
   /** Whether some conditions held at some moment during the call, in the order of all writes. */
-  public boolean holds(List<Op> checks, Deadline deadline) throws StorageException, NoAnswerException {
+  public boolean holds(List<Op> checks, Deadline deadline)
+      throws StorageException, NoAnswerException {
     return succeeded(checks, ensemble.callWithRetries(checks, deadline)).isPresent();
   }
 

@@ -46,7 +46,8 @@ public record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual)
    * @throws IncompatibleException if the contract's minimum batch does not fit; the message says
    *     what does
    */
-  public static MessageBudget of(int maxRequestBytes, String root, Access access, OptionSpelling spelling)
+  public static MessageBudget of(
+      int maxRequestBytes, String root, Access access, OptionSpelling spelling)
       throws IncompatibleException {
     int keys = Math.max(Limits.LEAST_BATCH_KEYS, maxRequestBytes / BYTES_PER_KEY);
     long batch = batchBytes(maxRequestBytes, keys, root, access);

@@ -1,4 +1,7 @@
-/** The threads that drive a replica, and what they queue, write and publish. Begin at {@code ReplicaDriver}. */
+/**
+ * The threads that drive a replica, and what they queue, write and publish. Begin at {@code
+ * ReplicaDriver}.
+ */
 @NullMarked
 package io.registrar.log.internal.runtime.loop;
 

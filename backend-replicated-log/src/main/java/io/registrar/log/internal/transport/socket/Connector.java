@@ -28,7 +28,8 @@ public final class Connector {
   }
 
   /** The first half of {@link #resolve}, for a caller that also wants to know a refused address. */
-  public static InetSocketAddress lookUp(InetSocketAddress configured, int attempt) throws IOException {
+  public static InetSocketAddress lookUp(InetSocketAddress configured, int attempt)
+      throws IOException {
     InetAddress[] hosts = InetAddress.getAllByName(configured.getHostString());
     return new InetSocketAddress(hosts[Math.floorMod(attempt, hosts.length)], configured.getPort());
   }
