@@ -21,26 +21,26 @@ public final class FileOwnership implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FileOwnership.class);
   private static final Integer ROOT = 0;
 
-  private final List<OwnedTree> trees;
+  private final List<OwnerRestorer> trees;
 
   /** For a verb that is ended by Ctrl-C. */
   private final Thread atExit = new Thread(this::restore, "file-ownership");
 
-  private FileOwnership(List<OwnedTree> trees) {
+  private FileOwnership(List<OwnerRestorer> trees) {
     this.trees = trees;
   }
 
   /** Notes who owns these directories, until {@link #close}. Other paths are ignored. */
   public static FileOwnership preserve(List<Path> directories) throws CannotRunException {
-    List<OwnedTree> trees = new ArrayList<>();
+    List<OwnerRestorer> trees = new ArrayList<>();
     for (Path directory : directories) {
       try {
         if (isRoot()
             && hasUnixOwners(directory)
             && Files.isDirectory(directory)
             && !belongsToRoot(directory.toRealPath())) {
-          if (OwnedTree.isSupported(directory)) {
-            trees.add(new OwnedTree(directory.toRealPath()));
+          if (OwnerRestorer.isSupported(directory)) {
+            trees.add(new OwnerRestorer(directory.toRealPath()));
           } else {
             LOG.warn("new files in {} will belong to root; chown them afterwards", directory);
           }
@@ -65,7 +65,7 @@ public final class FileOwnership implements AutoCloseable {
   }
 
   private void restore() {
-    for (OwnedTree tree : trees) {
+    for (OwnerRestorer tree : trees) {
       try {
         tree.restore();
       } catch (IOException | DirectoryIteratorException e) {

@@ -14,7 +14,7 @@ import io.registrar.cli.member.LoggingVerb;
 import io.registrar.cli.member.MemberVerb;
 import io.registrar.cli.member.StatusVerb;
 import io.registrar.cli.member.UpgradeVerb;
-import io.registrar.cli.migrate.MigrateVerb;
+import io.registrar.cli.migrate.MoveVerb;
 import io.registrar.cli.repair.DeleteVerb;
 import io.registrar.cli.repair.PutBackVerb;
 import io.registrar.cli.repair.PutVerb;
@@ -132,7 +132,7 @@ final class RegistrarCommand extends Verb {
       case "upgrade" -> new UpgradeVerb();
       case "snapshot" -> new SnapshotVerb().with(needed.get());
       case "verify" -> new VerifyVerb(offered).spec();
-      case "migrate" -> new MigrateVerb(needed.get()).spec();
+      case "migrate" -> new MoveVerb(needed.get()).spec();
       case "accept-loss" -> new AcceptLossVerb(needed.get()).spec();
       case "accept-system" -> new AcceptSystemVerb(needed.get()).spec();
       case "put" -> new PutVerb();

@@ -2,7 +2,7 @@ package io.registrar.benchmark.compare;
 
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
-import io.registrar.benchmark.scenario.Sides;
+import io.registrar.benchmark.scenario.ComparedBuildMain;
 import io.registrar.benchmark.turns.Side;
 import java.io.File;
 import java.io.IOException;
@@ -26,11 +26,16 @@ public record Build(Path checkout) {
     String classPath =
         String.join(
             File.pathSeparator,
-            jarOf(Sides.class),
+            jarOf(ComparedBuildMain.class),
             jarOf(CommandLine.class),
             libraries().resolve("*").toString());
     return new Side(
-        name, checkout, classPath, List.of(jvmOptions), Sides.class.getName(), scenario);
+        name,
+        checkout,
+        classPath,
+        List.of(jvmOptions),
+        ComparedBuildMain.class.getName(),
+        scenario);
   }
 
   /**
@@ -56,7 +61,9 @@ public record Build(Path checkout) {
                 side.classPath() + File.pathSeparator + System.getProperty("java.class.path"),
                 "-sourcepath",
                 sources.toString(),
-                sources.resolve(Sides.class.getName().replace('.', '/') + ".java").toString()));
+                sources
+                    .resolve(ComparedBuildMain.class.getName().replace('.', '/') + ".java")
+                    .toString()));
     if (compiler.onExit().join().exitValue() != 0) {
       throw new IOException("the callers do not compile against " + checkout);
     }

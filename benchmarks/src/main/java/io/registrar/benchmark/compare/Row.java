@@ -2,7 +2,7 @@ package io.registrar.benchmark.compare;
 
 import io.registrar.benchmark.harness.BenchmarkOptions;
 import io.registrar.benchmark.harness.Trial;
-import io.registrar.benchmark.scenario.Sides;
+import io.registrar.benchmark.scenario.ComparedBuildMain;
 import io.registrar.benchmark.turns.Side;
 import io.registrar.benchmark.turns.Turns;
 import java.io.IOException;
@@ -56,7 +56,10 @@ public record Row(String label, String system, int warmUps) {
                             trial.directory().resolve("callers"),
                             OTHER,
                             row.system,
-                            "-D" + Sides.BUILT_IN_AGENTS + "=" + trial.options().againstAgents))),
+                            "-D"
+                                + ComparedBuildMain.BUILT_IN_AGENTS
+                                + "="
+                                + trial.options().againstAgents))),
         arguments);
   }
 

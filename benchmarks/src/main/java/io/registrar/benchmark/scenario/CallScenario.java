@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A named operation at the leader and from a standby, in turns with a plain one at the leader.
- * {@link Sides} must not reach this class, since earlier builds lack its API.
+ * {@link ComparedBuildMain} must not reach this class, since earlier builds lack its API.
  */
 final class CallScenario {
   private static final int BLOCKS = 7;

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A registrar in the process of its callers, as a master embeds it. */
 record RegistrarTarget(Registrar registrar, SampleAgents agents) implements WriteTarget {
-  private static final boolean BUILT_IN = Boolean.getBoolean(Sides.BUILT_IN_AGENTS);
+  private static final boolean BUILT_IN = Boolean.getBoolean(ComparedBuildMain.BUILT_IN_AGENTS);
 
   static RegistrarOptions options() {
     return RegistrarOptions.leading(

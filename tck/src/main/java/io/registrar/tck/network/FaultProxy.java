@@ -20,7 +20,7 @@ final class FaultProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final Set<FaultyLink> links = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Boolean> healed = new CompletableFuture<>();
-  private final FullBacklog backlog = new FullBacklog();
+  private final BacklogFillers backlog = new BacklogFillers();
   private final CompletableFuture<Boolean> stoppedAccepting = new CompletableFuture<>();
   private volatile Fate.Aftermath trouble = Fate.Aftermath.NONE;
   private volatile boolean errorSent;
@@ -36,7 +36,7 @@ final class FaultProxy implements AutoCloseable {
       // The kernel would let this buffer grow until it holds a whole batch.
       listener.setReceiveBufferSize(2 * FaultInjector.STREAM_BYTES);
     }
-    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), FullBacklog.SIZE);
+    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BacklogFillers.SIZE);
     Daemons.start("proxy-" + listener.getLocalPort(), this::accept);
   }
 
@@ -68,7 +68,7 @@ final class FaultProxy implements AutoCloseable {
   void silenceTheHost() throws IOException {
     backlog.add(1, address()); // makes the accepting thread stop
     stoppedAccepting.join();
-    backlog.add(FullBacklog.SIZE + 1, address());
+    backlog.add(BacklogFillers.SIZE + 1, address());
     injectBetweenExchanges();
   }
 

@@ -12,7 +12,7 @@ class FullBacklogTest {
   void aFillerThatWasRefusedCostsNoClientItsConnection() throws Exception {
     try (Socket notListening = new Socket();
         Socket client = new Socket();
-        FullBacklog backlog = new FullBacklog()) {
+        BacklogFillers backlog = new BacklogFillers()) {
       notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       backlog.add(1, (InetSocketAddress) notListening.getLocalSocketAddress());
 

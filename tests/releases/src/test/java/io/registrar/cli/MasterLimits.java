@@ -15,7 +15,7 @@ final class MasterLimits {
   private static final RegistrarOptions DEFAULTS =
       RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build();
 
-  /** {@code Leader.currentCopy} waits this long. */
+  /** {@code ServedRegistry.currentCopy} waits this long. */
   private static final Duration COPY = Duration.ofSeconds(1);
 
   /** {@code LeaderResource} waits this long for a successor. */

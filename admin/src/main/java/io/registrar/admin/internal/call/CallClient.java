@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.TlsFiles;
 import io.registrar.admin.internal.config.AdminSettings;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.internal.base.message.Causes;
 import io.registrar.internal.base.net.TlsMaterial;
 import io.registrar.internal.base.option.OptionNames;
@@ -42,7 +42,7 @@ final class CallClient {
   private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
 
   private final AdminSettings settings;
-  private final Leader leader;
+  private final ServedRegistry leader;
   private @Nullable HttpClient client;
   private Optional<TlsMaterial> trusted = Optional.empty();
   private @Nullable Route proven;
@@ -55,7 +55,7 @@ final class CallClient {
 
   private record Answer(HttpResponse.ResponseInfo head, InputStream body) {}
 
-  CallClient(AdminSettings settings, Leader leader) {
+  CallClient(AdminSettings settings, ServedRegistry leader) {
     this.settings = settings;
     this.leader = leader;
   }

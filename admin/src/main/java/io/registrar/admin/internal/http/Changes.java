@@ -5,7 +5,7 @@ import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.record.Registry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * writes the response, because the thread that delivers outcomes must not block.
  */
 public final class Changes {
-  private final Leader leader;
+  private final ServedRegistry served;
   private final Executor responseExecutor;
 
-  public Changes(Leader leader, QueuedThreadPool threads) {
-    this.leader = leader;
+  public Changes(ServedRegistry served, QueuedThreadPool threads) {
+    this.served = served;
     this.responseExecutor = threads;
   }
 
@@ -71,7 +71,7 @@ public final class Changes {
       Context ctx,
       BiFunction<Registrar, Principal, CompletableFuture<Outcome<R>>> submit,
       Function<R, ChangeResponse> answer) {
-    Registrar registrar = registrar(leader);
+    Registrar registrar = registrar(served);
     Principal principal = Caller.of(ctx);
     ctx.future(
         () ->
@@ -87,12 +87,12 @@ public final class Changes {
 
   /** Returns the current registry, or throws {@link NotLeadingException}. */
   public Registry now() {
-    return registrar(leader).registry();
+    return registrar(served).registry();
   }
 
   /** Returns the registrar, or throws {@link NotLeadingException}. */
-  public static Registrar registrar(Leader leader) {
-    return leader.registrar().orElseThrow(NotLeadingException::new);
+  public static Registrar registrar(ServedRegistry served) {
+    return served.registrar().orElseThrow(NotLeadingException::new);
   }
 
   private static <R> void answer(

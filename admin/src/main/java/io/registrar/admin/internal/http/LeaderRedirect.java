@@ -5,7 +5,7 @@ import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.ListenFlags;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.spi.UnavailableException;
 import java.net.URI;
@@ -18,7 +18,7 @@ import java.util.Set;
  * method and body. If there is no leader, clients are asked to retry, unless that cannot help.
  * {@code /redirect} only locates the leader.
  */
-public record LeaderRedirect(Leader leader, ListenFlags listen) {
+public record LeaderRedirect(ServedRegistry served, ListenFlags listen) {
   public static final String PATH = "/redirect";
   private static final Set<HandlerType> SAFE_METHODS =
       Set.of(HandlerType.GET, HandlerType.HEAD, HandlerType.OPTIONS);
@@ -34,7 +34,7 @@ public record LeaderRedirect(Leader leader, ListenFlags listen) {
    * is read, because validation is also left to the leader.
    */
   public boolean redirectIfWrite(Context ctx) {
-    boolean changes = leader.standby().isPresent() && !SAFE_METHODS.contains(ctx.method());
+    boolean changes = served.standby().isPresent() && !SAFE_METHODS.contains(ctx.method());
     if (changes) {
       redirect(ctx, target(ctx));
     }
@@ -43,9 +43,9 @@ public record LeaderRedirect(Leader leader, ListenFlags listen) {
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    if (leader.registrar().isPresent() && listen.canBeFound()) {
-      send(ctx, leader.address().orElseThrow().toString(), "/");
-    } else if (leader.registrar().isPresent()) {
+    if (served.registrar().isPresent() && listen.canBeFound()) {
+      send(ctx, served.address().orElseThrow().toString(), "/");
+    } else if (served.registrar().isPresent()) {
       sendHere(ctx);
     } else {
       redirect(ctx, "/");
@@ -53,7 +53,7 @@ public record LeaderRedirect(Leader leader, ListenFlags listen) {
   }
 
   private void redirect(Context ctx, String target) {
-    Optional<String> lost = new StorageInfo(leader).lostDisks();
+    Optional<String> lost = new StorageInfo(served).lostDisks();
     if (lost.isPresent()) {
       ErrorMapper.answer(
           RequestException.plain(503, "no master leads, and nothing was changed; " + lost.get()),
@@ -61,11 +61,11 @@ public record LeaderRedirect(Leader leader, ListenFlags listen) {
       return;
     }
     try {
-      Optional<URI> leaderAddress = leader.another();
+      Optional<URI> leaderAddress = served.another();
       if (leaderAddress.isPresent()) {
         send(ctx, leaderAddress.get().toString(), target);
       } else {
-        ErrorMapper.answer(noLeader(leader.standby().isPresent()), ctx);
+        ErrorMapper.answer(noLeader(served.standby().isPresent()), ctx);
       }
     } catch (UnavailableException e) {
       ErrorMapper.answer(

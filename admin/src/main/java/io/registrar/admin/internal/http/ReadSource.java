@@ -3,7 +3,7 @@ package io.registrar.admin.internal.http;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.registrar.Registrar;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.leader.RegistryCopy;
@@ -19,22 +19,22 @@ import java.util.Optional;
  * confirm its lead, report the records' age in the header {@code Age} (in seconds, as for any
  * cache) and in the field {@code ageMillis}.
  */
-public record ReadSource(Leader leader) {
+public record ReadSource(ServedRegistry served) {
   private static final String AGE = ReadSource.class.getName();
 
   /** Returns the registry and, if it may be stale, adds its age to the response. */
   public Registry registry(Context ctx) {
-    Optional<Registrar> registrar = leader.registrar();
+    Optional<Registrar> registrar = served.registrar();
     if (registrar.isPresent()) {
       confirm(registrar.get()).ifPresent(age -> reportAge(ctx, age));
       return registrar.get().registry();
     }
     try {
-      RegistryCopy copy = leader.standby().orElseThrow(NotLeadingException::new).copy();
+      RegistryCopy copy = served.standby().orElseThrow(NotLeadingException::new).copy();
       reportAge(ctx, copy.age());
       return copy.registry();
     } catch (UnavailableException e) {
-      Optional<String> lost = new StorageInfo(leader).lostDisks();
+      Optional<String> lost = new StorageInfo(served).lostDisks();
       if (lost.isPresent()) {
         throw RequestException.plain(503, "this master has no copy of the records; " + lost.get());
       }

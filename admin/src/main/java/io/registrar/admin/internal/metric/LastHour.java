@@ -1,7 +1,7 @@
 package io.registrar.admin.internal.metric;
 
 import io.registrar.Registrar;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.internal.base.thread.Daemons;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.RegistryCopy;
@@ -26,14 +26,14 @@ public final class LastHour {
 
   private static final int MAX_SAMPLES = (int) Duration.ofHours(1).dividedBy(STEP);
 
-  private final Leader leader;
+  private final ServedRegistry served;
   private final RegistrarMetrics metrics;
   private final Census census;
   private final RingBuffer<Sample> samples = new RingBuffer<>(MAX_SAMPLES);
   private long sampledAt = System.nanoTime();
 
-  public LastHour(Leader leader, RegistrarMetrics metrics, Census census) {
-    this.leader = leader;
+  public LastHour(ServedRegistry served, RegistrarMetrics metrics, Census census) {
+    this.served = served;
     this.metrics = metrics;
     this.census = census;
   }
@@ -86,13 +86,13 @@ public final class LastHour {
     long now = System.nanoTime(); // a busy machine may sample late
     Work done = metrics.takeRecent(Duration.ofNanos(now - sampledAt));
     sampledAt = now;
-    Optional<Registry> own = leader.registrar().map(Registrar::registry);
+    Optional<Registry> own = served.registrar().map(Registrar::registry);
     return new Sample(at, own.map(registry -> done), own.or(this::freshCopy).map(census::of));
   }
 
   /** Ignores a stale copy; a plot is not worth a read from the storage. */
   private Optional<Registry> freshCopy() {
-    return leader
+    return served
         .elector()
         .flatMap(LeaderElector::lastCopy)
         .filter(copy -> copy.age().compareTo(STEP) < 0)

@@ -8,7 +8,7 @@ import io.registrar.Refusal;
 import io.registrar.RegistrarException;
 import io.registrar.admin.internal.http.NotLeadingException;
 import io.registrar.admin.internal.http.RequestException;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.internal.elector.standing.Standing;
 import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.record.Records;
@@ -32,9 +32,9 @@ record LeaderlessRepair(ElectorView elector) {
   /**
    * @throws NotLeadingException if the request belongs at a leader
    */
-  static LeaderlessRepair at(Leader leader) {
+  static LeaderlessRepair at(ServedRegistry served) {
     ElectorView elector =
-        leader
+        served
             .elector()
             .filter(
                 it ->
@@ -42,7 +42,7 @@ record LeaderlessRepair(ElectorView elector) {
                         && it.standing().unreadable().isPresent())
             .orElseThrow(NotLeadingException::new);
     try {
-      if (leader.another().isPresent()) {
+      if (served.another().isPresent()) {
         throw new NotLeadingException();
       }
     } catch (UnavailableException e) {

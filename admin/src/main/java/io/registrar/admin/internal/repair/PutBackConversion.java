@@ -10,7 +10,7 @@ import io.registrar.admin.internal.http.PrivateKinds;
 import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.RequestBody;
 import io.registrar.admin.internal.http.RequestException;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.record.Migration;
 import io.registrar.record.MigrationMark;
 import io.registrar.record.MigrationNote;
@@ -28,9 +28,9 @@ import java.util.TreeSet;
  * Serves {@code /put-back/convert}, which applies the leader's migrations to records of a backup.
  * It shows no stored record and changes none, so a dry run can use it where repairs are refused.
  */
-record PutBackConversion(Leader leader) {
+record PutBackConversion(ServedRegistry served) {
   void answer(Context ctx) {
-    int present = MigrationMark.in(Changes.registrar(leader).registry().records()).done();
+    int present = MigrationMark.in(Changes.registrar(served).registry().records()).done();
     Query.of(ctx, List.of());
     JsonBody body =
         JsonBody.parse(RequestBody.read(ctx), List.of("from", "to", "kinds", "records"));
@@ -46,7 +46,7 @@ record PutBackConversion(Leader leader) {
     int to = body.integer("to", 0, Integer.MAX_VALUE);
     int from = body.integer("from", 0, to);
     requireMigrations(from, to, present);
-    RegistrarOptions program = leader.elector().orElseThrow().placement().options();
+    RegistrarOptions program = served.elector().orElseThrow().placement().options();
     Set<String> sources = sources(program, kinds, from);
     List<StoredRecord> results = new ArrayList<>();
     sent.forEach(it -> results.addAll(converted(it, from)));
@@ -70,7 +70,7 @@ record PutBackConversion(Leader leader) {
       throw conflict(
           "the registry has had migration " + present + ", not " + to + "; repeat the command");
     }
-    if (from < to && !leader.migrator().former().leadsFrom(from, to)) {
+    if (from < to && !served.migrator().former().leadsFrom(from, to)) {
       throw conflict(
           "the backup needs migration "
               + (from + 1)
@@ -110,7 +110,7 @@ record PutBackConversion(Leader leader) {
 
   private List<StoredRecord> converted(StoredRecord former, int after) {
     try {
-      return leader.migrator().former().converted(former, after);
+      return served.migrator().former().converted(former, after);
     } catch (IllegalArgumentException e) {
       throw conflict(
           "the backup's record "

@@ -9,7 +9,7 @@ import io.registrar.admin.internal.metric.AdminMeters;
 import io.registrar.admin.internal.metric.LastHour;
 import io.registrar.admin.internal.repair.PutBackResource;
 import io.registrar.admin.internal.repair.RepairResource;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.admin.internal.state.StorageInfo;
 import java.util.List;
 
@@ -19,31 +19,31 @@ public final class AdminRoutes {
 
   public static List<Resource> all(
       AdminSettings settings,
-      Leader leader,
+      ServedRegistry served,
       Authorizer authorizer,
       Changes changes,
       AdminMeters meters,
       LastHour lastHour,
       Extension extension) {
-    StorageInfo storage = new StorageInfo(leader);
-    ReadSource source = new ReadSource(leader);
+    StorageInfo storage = new StorageInfo(served);
+    ReadSource source = new ReadSource(served);
     return List.of(
-        new StatusResource(settings, leader, storage),
-        new MasterResource(leader, settings.access(), authorizer, storage),
-        new HealthResource(leader),
+        new StatusResource(settings, served, storage),
+        new MasterResource(served, settings.access(), authorizer, storage),
+        new HealthResource(served),
         new MetricsResource(meters),
         new LastHourResource(lastHour),
-        new MembersResource(storage, leader, settings.access().spelling()),
-        new LeaderResource(leader, storage),
-        new SnapshotResource(leader, storage),
-        new RegistryResource(source, leader),
+        new MembersResource(storage, served, settings.access().spelling()),
+        new LeaderResource(served, storage),
+        new SnapshotResource(served, storage),
+        new RegistryResource(source, served),
         new RecordsResource(source),
-        new RepairResource(settings, leader),
-        new PutBackResource(settings, leader),
+        new RepairResource(settings, served),
+        new PutBackResource(settings, served),
         new HistoryResource(source),
-        new MigrateResource(leader, extension),
-        new UpgradeResource(leader),
-        new ClockResource(leader, changes),
+        new MigrateResource(served, extension),
+        new UpgradeResource(served),
+        new ClockResource(served, changes),
         new LoggingResource(),
         new LoginResource(settings.access()),
         new ConsoleResource(extension),

@@ -12,7 +12,7 @@ import io.registrar.admin.internal.http.RequestBody;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.operation.NoteDecision;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.List;
  * Serves {@code /clock}: the leader's time and its offset from a second clock. If there is no
  * second clock, an operator can confirm the time here.
  */
-record ClockResource(Leader leader, Changes changes) implements Resource {
+record ClockResource(ServedRegistry served, Changes changes) implements Resource {
   // What Ages.confirm accepts; checked first, so that the history notes no refused time.
   private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
   private static final Instant END = Instant.parse("+10000-01-01T00:00:00Z");
@@ -34,7 +34,7 @@ record ClockResource(Leader leader, Changes changes) implements Resource {
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    JsonResponses.send(ctx, 200, clockFields(Changes.registrar(leader)));
+    JsonResponses.send(ctx, 200, clockFields(Changes.registrar(served)));
   }
 
   private void confirm(Context ctx) {
@@ -44,7 +44,7 @@ record ClockResource(Leader leader, Changes changes) implements Resource {
       throw RequestException.malformed(
           "the field 'time' must be in the years 0 to 9999; got " + confirmed);
     }
-    Registrar registrar = Changes.registrar(leader);
+    Registrar registrar = Changes.registrar(served);
     changes.perform(
         ctx,
         new NoteDecision("time confirmed", "clock", registrar.master().id(), confirmed.toString()),

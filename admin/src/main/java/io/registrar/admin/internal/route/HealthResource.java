@@ -9,13 +9,13 @@ import io.registrar.admin.internal.http.LeaderRedirect;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.internal.elector.standing.Trouble;
 import io.registrar.record.Registry;
 import java.util.Optional;
 
 /** The probes: whether this master lives, whether it leads, and whether it is in order. */
-record HealthResource(Leader leader) implements Resource {
+record HealthResource(ServedRegistry served) implements Resource {
   @Override
   public void install(Routes routes) {
     routes.get("/health/live", Permission.NONE, HealthResource::live);
@@ -28,11 +28,11 @@ record HealthResource(Leader leader) implements Resource {
   }
 
   private void ready(Context ctx) {
-    if (leader.standby().isPresent()) {
+    if (served.standby().isPresent()) {
       throw RequestException.plain(
           503, "this master is a standby; " + LeaderRedirect.PATH + " redirects to the leader");
     }
-    Registrar registrar = Changes.registrar(leader);
+    Registrar registrar = Changes.registrar(served);
     if (registrar.hasTerminated()) {
       throw RequestException.plain(
           503, "this master is no longer the leader; ask the current leader");
@@ -50,8 +50,8 @@ record HealthResource(Leader leader) implements Resource {
 
   /** The probe needs no login, so it gives no detail of the storage. */
   private void inOrder(Context ctx) {
-    leader.standby().ifPresent(leader::currentCopy);
-    Optional<Trouble> trouble = leader.elector().flatMap(it -> it.standing().trouble());
+    served.standby().ifPresent(served::currentCopy);
+    Optional<Trouble> trouble = served.elector().flatMap(it -> it.standing().trouble());
     if (trouble.isPresent()) {
       boolean voteOnly = trouble.get().kind() == Trouble.Kind.NO_VOTE;
       throw RequestException.plain(
@@ -59,7 +59,7 @@ record HealthResource(Leader leader) implements Resource {
           voteOnly
               ? "this master does not vote, or is behind"
               : "this master is not in order; /status says why");
-    } else if (leader.standby().isEmpty()) {
+    } else if (served.standby().isEmpty()) {
       ready(ctx);
     } else {
       JsonResponses.send(ctx, 200, json -> json.writeStringField("status", "standby"));

@@ -10,7 +10,7 @@ import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.leader.LeaderElector;
 import io.registrar.operation.NoteDecision;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Transfers leadership, for example before maintenance: {@code POST /leader/transfer}. Queued
  * operations complete first, and this master then becomes a standby.
  */
-record LeaderResource(Leader leader, StorageInfo storageInfo) implements Resource {
+record LeaderResource(ServedRegistry served, StorageInfo storageInfo) implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderResource.class);
 
   @Override
@@ -42,10 +42,10 @@ record LeaderResource(Leader leader, StorageInfo storageInfo) implements Resourc
 
   private void transfer(Context ctx) {
     Optional<String> asked = Query.of(ctx, List.of("to")).find("to");
-    Registrar registrar = Changes.registrar(leader);
+    Registrar registrar = Changes.registrar(served);
     Optional<String> to = prepareSoon(asked);
     LOG.info("'{}' requested a leadership transfer {}", Caller.of(ctx), to.orElse(""));
-    String from = leader.address().orElseThrow().toString();
+    String from = served.address().orElseThrow().toString();
     registrar
         .apply(new NoteDecision("lead handed over", "master", from, to.orElse("")), Caller.of(ctx))
         .exceptionally(
@@ -62,7 +62,7 @@ record LeaderResource(Leader leader, StorageInfo storageInfo) implements Resourc
             json.writeStringField("to", to.get());
           }
         });
-    leader.elector().ifPresent(LeaderElector::handOver);
+    served.elector().ifPresent(LeaderElector::handOver);
   }
 
   /** Members report once a second whether they are in order, so a refusal may be out of date. */

@@ -13,8 +13,8 @@ import io.registrar.admin.internal.http.PrivateKinds;
 import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.ProgramInfo;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.internal.base.library.LibraryVersion;
 import io.registrar.spi.UnavailableException;
@@ -26,15 +26,15 @@ import java.util.Optional;
 
 /** Serves {@code /master}: this master, the leader's address and the caller's identity. */
 final class MasterResource implements Resource {
-  private final Leader leader;
+  private final ServedRegistry served;
   private final AccessRules access;
   private final Authorizer authorizer;
   private final StorageInfo storageInfo;
   private final String hostname = ProgramInfo.hostname();
 
   MasterResource(
-      Leader leader, AccessRules access, Authorizer authorizer, StorageInfo storageInfo) {
-    this.leader = leader;
+      ServedRegistry served, AccessRules access, Authorizer authorizer, StorageInfo storageInfo) {
+    this.served = served;
     this.access = access;
     this.authorizer = authorizer;
     this.storageInfo = storageInfo;
@@ -47,7 +47,7 @@ final class MasterResource implements Resource {
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    boolean leads = leader.registrar().filter(one -> !one.hasTerminated()).isPresent();
+    boolean leads = served.registrar().filter(one -> !one.hasTerminated()).isPresent();
     Optional<Identity> who = Caller.known(ctx);
     JsonResponses.send(
         ctx,
@@ -75,7 +75,7 @@ final class MasterResource implements Resource {
   /** Where the leader is, or why that is not known. */
   private void writeLeader(JsonGenerator json, Context ctx) throws IOException {
     try {
-      Optional<URI> there = leader.another();
+      Optional<URI> there = served.another();
       if (there.isPresent()) {
         json.writeStringField(
             "leader", LeaderRedirect.withRequestScheme(ctx, there.get().toString()));

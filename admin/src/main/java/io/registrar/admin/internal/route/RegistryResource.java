@@ -9,7 +9,7 @@ import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.record.MesosKinds;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * is stored; one of a kind that this program does not know comes as its id and its bytes in base
  * 64.
  */
-record RegistryResource(ReadSource readSource, Leader leader) implements Resource {
+record RegistryResource(ReadSource readSource, ServedRegistry served) implements Resource {
 
   @Override
   public void install(Routes routes) {
@@ -36,7 +36,7 @@ record RegistryResource(ReadSource readSource, Leader leader) implements Resourc
     Query.of(ctx, List.of());
     Registry registry = readSource.registry(ctx);
     var replaced =
-        MesosKinds.replacedBy(leader.elector().orElseThrow().placement().options().types());
+        MesosKinds.replacedBy(served.elector().orElseThrow().placement().options().types());
     Set<String> builtIn =
         RegistrarOptions.BUILT_IN.stream()
             .filter(type -> !replaced.contains(type))

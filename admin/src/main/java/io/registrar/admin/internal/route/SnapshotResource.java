@@ -11,7 +11,7 @@ import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.http.StreamedBody;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.internal.base.backend.DamageAdvice;
 import io.registrar.internal.registrar.header.RegistryHeader;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * The leader reads from memory, a standby from the storage. Clients detect truncation by the
  * missing trailer.
  */
-record SnapshotResource(Leader leader, StorageInfo storageInfo) implements Resource {
+record SnapshotResource(ServedRegistry served, StorageInfo storageInfo) implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotResource.class);
   private static final Duration READ_WITHIN = Duration.ofMinutes(1);
 
@@ -56,7 +56,7 @@ record SnapshotResource(Leader leader, StorageInfo storageInfo) implements Resou
 
   private void write(Context ctx, Selection only, OutputStream out) throws IOException {
     // The header shows only the latest migrations; the standing knows of a difference in any.
-    if (leader.elector().filter(it -> it.standing().isOutdated()).isPresent()) {
+    if (served.elector().filter(it -> it.standing().isOutdated()).isPresent()) {
       PrivateKinds.of(ctx).admitAllKinds(ctx);
     }
     try (Snapshot snapshot = snapshot(only)) {
@@ -80,11 +80,11 @@ record SnapshotResource(Leader leader, StorageInfo storageInfo) implements Resou
   private Progress pacing(Context ctx) {
     return "u=0".equals(ctx.header("Priority"))
         ? Progress.NONE
-        : leader.registrar().map(SavePacer::yieldingTo).orElse(Progress.NONE);
+        : served.registrar().map(SavePacer::yieldingTo).orElse(Progress.NONE);
   }
 
   private Snapshot snapshot(Selection only) throws StorageException {
-    Optional<Registrar> registrar = leader.registrar();
+    Optional<Registrar> registrar = served.registrar();
     if (registrar.isPresent()) {
       return LeadingRegistrar.of(registrar.get()).commits.snapshot(all -> select(all, only));
     }

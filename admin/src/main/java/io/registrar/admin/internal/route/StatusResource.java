@@ -10,7 +10,7 @@ import io.registrar.admin.internal.http.PrivateKinds;
 import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.internal.base.library.LibraryVersion;
 import io.registrar.internal.elector.view.ElectorView;
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * Serves {@code /status} for this master, whether or not it leads. {@code registrar status}
  * discovers the other masters from the response and queries each.
  */
-record StatusResource(AdminSettings settings, Leader leader, StorageInfo storageInfo)
+record StatusResource(AdminSettings settings, ServedRegistry served, StorageInfo storageInfo)
     implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(StatusResource.class);
 
@@ -57,7 +57,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    leader.standby().ifPresent(leader::currentCopy); // as the probe does, so that both agree
+    served.standby().ifPresent(served::currentCopy); // as the probe does, so that both agree
     Optional<URI> leading = leading();
     JsonResponses.send(
         ctx,
@@ -81,18 +81,18 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
   }
 
   private void master(JsonGenerator json, Context ctx) throws IOException {
-    if (leader.address().isPresent()) {
-      json.writeStringField("address", leader.address().get().toString());
+    if (served.address().isPresent()) {
+      json.writeStringField("address", served.address().get().toString());
     }
     if (!LibraryVersion.TEXT.isEmpty()) {
       json.writeStringField("release", LibraryVersion.TEXT);
     }
     json.writeStringField(
         "state",
-        leader.registrar().isPresent()
+        served.registrar().isPresent()
             ? "leading"
-            : leader.standby().isPresent() ? "standby" : "starting");
-    Optional<ElectorView> elector = leader.elector();
+            : served.standby().isPresent() ? "standby" : "starting");
+    Optional<ElectorView> elector = served.elector();
     Instant since = elector.map(it -> it.terms().since()).orElseGet(Instant::now);
     json.writeStringField("since", since.toString());
     Optional<LeaderHealth> health = elector.map(LeaderElector::health);
@@ -126,11 +126,11 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
 
   /** The leader's address, if known. */
   private Optional<URI> leading() {
-    if (leader.registrar().isPresent()) {
-      return leader.address();
+    if (served.registrar().isPresent()) {
+      return served.address();
     }
     try {
-      return leader.another();
+      return served.another();
     } catch (UnavailableException e) {
       LOG.debug("cannot determine the leader", e);
       return Optional.empty();
@@ -144,7 +144,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
     if (id.isPresent()) {
       json.writeStringField("id", id.get());
     }
-    Optional<Registry> records = leader.records();
+    Optional<Registry> records = served.records();
     if (records.isPresent()) {
       json.writeNumberField("version", records.get().version());
       json.writeNumberField("epoch", records.get().epoch());
@@ -153,7 +153,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
     }
     json.writeEndObject();
     Optional<LastBackup> last = records.flatMap(LastBackup::of);
-    Optional<Duration> interval = leader.elector().flatMap(it -> BackupInterval.of(it).get());
+    Optional<Duration> interval = served.elector().flatMap(it -> BackupInterval.of(it).get());
     if (last.isPresent() || interval.isPresent()) {
       json.writeObjectFieldStart("backup");
       if (interval.isPresent()) {
@@ -177,7 +177,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
    * Only the leader counts. It names no record and quotes no value, so every reader may have it.
    */
   private void overdue(JsonGenerator json) throws IOException {
-    Optional<Registrar> registrar = leader.registrar();
+    Optional<Registrar> registrar = served.registrar();
     if (registrar.isEmpty()) {
       return;
     }
@@ -199,7 +199,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
     for (String warning : storageInfo.storage().map(Storage::warnings).orElse(List.of())) {
       json.writeString(warning);
     }
-    for (String warning : leader.elector().map(LeaderElector::warnings).orElse(List.of())) {
+    for (String warning : served.elector().map(LeaderElector::warnings).orElse(List.of())) {
       json.writeString(warning);
     }
     json.writeEndArray();

@@ -15,7 +15,7 @@ import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,7 +23,7 @@ import java.util.List;
  * Serves {@code /upgrade}: shows the feature level, and lets an operator finish an upgrade once no
  * older release is running.
  */
-record UpgradeResource(Leader leader) implements Resource {
+record UpgradeResource(ServedRegistry served) implements Resource {
   private static final int MAX_SECONDS = 3600;
   private static final int SECONDS = 120;
 
@@ -35,12 +35,12 @@ record UpgradeResource(Leader leader) implements Resource {
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    send(ctx, Changes.registrar(leader).upgradeStatus());
+    send(ctx, Changes.registrar(served).upgradeStatus());
   }
 
   private void finish(Context ctx) throws RegistrarException {
     int seconds = Query.of(ctx, List.of("seconds")).count("seconds", MAX_SECONDS, SECONDS);
-    Registrar registrar = Changes.registrar(leader);
+    Registrar registrar = Changes.registrar(served);
     try {
       Outcome<UpgradeStatus> outcome =
           registrar.finishUpgrade(Caller.of(ctx), Duration.ofSeconds(seconds));

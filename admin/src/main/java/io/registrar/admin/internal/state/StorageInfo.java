@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The storage that keeps the registry now, which differs from the first after a move. */
-public record StorageInfo(Leader leader) {
+public record StorageInfo(ServedRegistry served) {
   private static final Logger LOG = LoggerFactory.getLogger(StorageInfo.class);
   private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(1);
 
@@ -55,12 +55,12 @@ public record StorageInfo(Leader leader) {
 
   /** The storage; empty if it is not open yet. */
   public Optional<Storage> storage() {
-    return leader.elector().flatMap(ElectorView::lastStorage);
+    return served.elector().flatMap(ElectorView::lastStorage);
   }
 
   /** Empty while the storage is empty or out of reach. */
   public Optional<String> registryId() {
-    Optional<Registrar> leads = leader.registrar();
+    Optional<Registrar> leads = served.registrar();
     Optional<Storage> storage = storage();
     if (leads.isEmpty() && storage.isEmpty()) {
       return Optional.empty();
@@ -94,6 +94,6 @@ public record StorageInfo(Leader leader) {
   }
 
   private Optional<Placement> placement() {
-    return leader.elector().map(ElectorView::placement);
+    return served.elector().map(ElectorView::placement);
   }
 }

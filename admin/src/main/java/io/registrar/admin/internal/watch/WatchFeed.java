@@ -1,7 +1,7 @@
 package io.registrar.admin.internal.watch;
 
 import io.registrar.admin.internal.http.RequestException;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.internal.elector.follow.LocalCopy;
 import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.internal.elector.view.Resumption;
@@ -27,7 +27,7 @@ public final class WatchFeed implements AutoCloseable {
   /** How often a waiting stream has a copy read again that no feed keeps current. */
   private static final long REFRESH_NANOS = Duration.ofMillis(200).toNanos();
 
-  private final Leader leader;
+  private final ServedRegistry served;
   private final Set<Runnable> streams = new HashSet<>();
   private volatile boolean closed;
 
@@ -38,8 +38,8 @@ public final class WatchFeed implements AutoCloseable {
     return it -> it.registry().version() >= version || it.registry().digest().equals(digest);
   }
 
-  public WatchFeed(Leader leader) {
-    this.leader = leader;
+  public WatchFeed(ServedRegistry served) {
+    this.served = served;
   }
 
   /** Admits a stream, given as the action that ends it at once. */
@@ -89,7 +89,7 @@ public final class WatchFeed implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    leader.elector().ifPresent(attached -> copy().latest().wakeAll());
+    served.elector().ifPresent(attached -> copy().latest().wakeAll());
     streams.forEach(Runnable::run);
   }
 
@@ -98,7 +98,7 @@ public final class WatchFeed implements AutoCloseable {
   }
 
   private ElectorView elector() {
-    return leader
+    return served
         .elector()
         .orElseThrow(() -> RequestException.plain(503, "this master is starting; try again"));
   }

@@ -6,7 +6,7 @@ import io.registrar.RegistrarOptions;
 import io.registrar.admin.internal.AdminPort;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.route.Extension;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.internal.elector.storage.StorageLocation;
 import io.registrar.internal.elector.view.ElectorView;
@@ -76,7 +76,7 @@ final class InspectedMaster implements AutoCloseable {
   }
 
   private LeaderElector elector() {
-    return injector.getInstance(Leader.class).elector().orElseThrow();
+    return injector.getInstance(ServedRegistry.class).elector().orElseThrow();
   }
 
   AdminSettings port() {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import io.registrar.Principal;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.fixture.net.Requests;
 import io.registrar.record.RecordType;
 import io.registrar.server.master.flag.FlagReader;
@@ -38,11 +38,11 @@ final class RunningMaster implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Master master;
-  private final Leader leader;
+  private final ServedRegistry served;
   private final URI address;
 
-  private RunningMaster(Master master, Leader leader, URI address) {
-    this.leader = leader;
+  private RunningMaster(Master master, ServedRegistry served, URI address) {
+    this.served = served;
     this.master = master;
     this.address = address;
   }
@@ -73,7 +73,7 @@ final class RunningMaster implements AutoCloseable {
     Master master = injector.getInstance(Master.class);
     try {
       return new RunningMaster(
-          master, injector.getInstance(Leader.class), master.start(RoleListener.NONE));
+          master, injector.getInstance(ServedRegistry.class), master.start(RoleListener.NONE));
     } catch (CannotStartException e) {
       master.close();
       throw e;
@@ -96,7 +96,7 @@ final class RunningMaster implements AutoCloseable {
 
   /** Stores a record that no request can make. */
   <V> void store(RecordType<V> type, V value) {
-    leader
+    served
         .registrar()
         .orElseThrow()
         .apply(

@@ -10,7 +10,7 @@ import io.registrar.admin.internal.http.Changes;
 import io.registrar.admin.internal.http.HttpThreads;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.Resource;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import java.util.List;
 import org.eclipse.jetty.server.Handler;
 
@@ -44,7 +44,7 @@ public final class HttpModule extends AbstractModule {
     AdminPort port = new AdminPort(settings);
     bind(AdminPort.class).toInstance(port);
     bind(AccessRules.class).toInstance(settings.access());
-    bind(Leader.class).toInstance(port.leader());
+    bind(ServedRegistry.class).toInstance(port.leader());
     bind(AccessFilter.class).toInstance(port.access());
     bind(Changes.class).toInstance(port.changes());
     bind(HttpThreads.class).toInstance(port.threads());

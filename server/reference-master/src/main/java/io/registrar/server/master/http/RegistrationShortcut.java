@@ -13,7 +13,7 @@ import io.registrar.admin.internal.http.JettyErrors;
 import io.registrar.admin.internal.http.JsonResponses;
 import io.registrar.admin.internal.http.RequestBody;
 import io.registrar.admin.internal.http.RequestException;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +45,7 @@ final class RegistrationShortcut extends Handler.Wrapper {
   /** The router would not compress the answer to such a body either. */
   private static final int MAX_BODY_BYTES = 1024;
 
-  private final Leader leader;
+  private final ServedRegistry served;
   private final AccessFilter access;
   private final AgentResource agents;
   private final HttpThreads pool;
@@ -53,13 +53,13 @@ final class RegistrationShortcut extends Handler.Wrapper {
 
   @Inject
   RegistrationShortcut(
-      Leader leader,
+      ServedRegistry served,
       AccessFilter access,
       AccessRules rules,
       AgentResource agents,
       HttpThreads threads) {
     super(false);
-    this.leader = leader;
+    this.served = served;
     this.access = access;
     this.agents = agents;
     this.pool = threads;
@@ -74,7 +74,7 @@ final class RegistrationShortcut extends Handler.Wrapper {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
-    Optional<Registrar> registrar = leader.registrar();
+    Optional<Registrar> registrar = served.registrar();
     if (registrar.isPresent() && isUsualRegistration(request)) {
       register(registrar.get(), request)
           .thenAccept(

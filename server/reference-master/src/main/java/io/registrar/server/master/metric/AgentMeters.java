@@ -3,7 +3,7 @@ package io.registrar.server.master.metric;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.registrar.admin.internal.metric.AdminMeters;
-import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.internal.tools.meter.Gauges;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
@@ -14,13 +14,13 @@ import java.util.function.ToIntFunction;
 
 /** The meters of agents, which the library's do not include. They are known at the leader. */
 public final class AgentMeters {
-  private final Leader leader;
+  private final ServedRegistry served;
   private final AgentCensus census;
   private final AgentReregistration agents;
 
   @Inject
-  AgentMeters(Leader leader, AgentCensus census, AgentReregistration agents) {
-    this.leader = leader;
+  AgentMeters(ServedRegistry served, AgentCensus census, AgentReregistration agents) {
+    this.served = served;
     this.census = census;
     this.agents = agents;
   }
@@ -39,7 +39,7 @@ public final class AgentMeters {
     gauges.add(
         "registrar.agents",
         "Agents in any state.",
-        () -> leader.registrar().map(leads -> leads.registry().count(Agent.TYPE)));
+        () -> served.registrar().map(leads -> leads.registry().count(Agent.TYPE)));
     for (AgentState state : AgentState.values()) {
       byState(meters.registry(), state.name(), counts -> counts.in(state));
     }
@@ -51,7 +51,7 @@ public final class AgentMeters {
     Gauge.builder(
             "registrar.agents.by.state",
             () ->
-                leader
+                served
                     .registrar()
                     .map(leading -> (double) count.applyAsInt(census.of(leading.registry())))
                     .orElse(Double.NaN))

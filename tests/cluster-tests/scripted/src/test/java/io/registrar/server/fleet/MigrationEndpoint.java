@@ -1,7 +1,7 @@
 package io.registrar.server.fleet;
 
 import io.registrar.RegistryHead;
-import io.registrar.cli.migrate.MigrateVerb;
+import io.registrar.cli.migrate.MoveVerb;
 import io.registrar.record.Agent;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Snapshot;
@@ -83,7 +83,7 @@ record MigrationEndpoint(String provider, String name, Map<String, String> optio
     arguments.add("--work_dir=" + work);
     arguments.addAll(List.of(more));
     int status =
-        new CommandLine(new MigrateVerb(StorageCatalog.discover()).spec())
+        new CommandLine(new MoveVerb(StorageCatalog.discover()).spec())
             .setOut(out)
             .setErr(out)
             .execute(arguments.toArray(String[]::new));

@@ -10,11 +10,11 @@ import java.util.Map;
  * The entry point of a build's side in a comparison. It also runs with the jars of earlier builds,
  * so what it reaches may use only their API.
  */
-public final class Sides {
+public final class ComparedBuildMain {
   /** The property that makes callers write the built-in agent in place of a {@link Worker}. */
   public static final String BUILT_IN_AGENTS = "benchmark.builtInAgents";
 
-  private Sides() {}
+  private ComparedBuildMain() {}
 
   public static void main(String[] arguments) throws IOException {
     Trial.runAndExit(

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
       "Moves a registry to another storage. The leader copies it while serving, and then exits.",
       "With --from, moves it while no master runs, or finishes an interrupted move."
     })
-public final class MigrateVerb extends Verb {
+public final class MoveVerb extends Verb {
   private static final Duration MOVE_TIMEOUT = Duration.ofHours(12);
 
   private final StorageCatalog catalog;
@@ -71,7 +71,7 @@ public final class MigrateVerb extends Verb {
       description = "Undoes the move, unless a master has led the new storage.")
   private boolean back;
 
-  public MigrateVerb(StorageCatalog catalog) {
+  public MoveVerb(StorageCatalog catalog) {
     this.catalog = catalog;
     target = RegistryLocation.neededBy(buildSpec(), catalog);
   }

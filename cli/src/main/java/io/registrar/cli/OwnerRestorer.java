@@ -20,13 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory, its owner, and the files that root had in it when it was read.
+ * Gives a directory's owner the files that root has made in it since it was read.
  *
  * <p>The owner can replace any path with a symbolic link at any time. Every directory is therefore
  * opened, and every owner changed, relative to an open parent and without following links.
  */
-final class OwnedTree {
-  private static final Logger LOG = LoggerFactory.getLogger(OwnedTree.class);
+final class OwnerRestorer {
+  private static final Logger LOG = LoggerFactory.getLogger(OwnerRestorer.class);
   private static final Path ITSELF = Path.of(".");
 
   private final Path top;
@@ -40,7 +40,7 @@ final class OwnedTree {
   }
 
   /** Reads the tree at a real path. */
-  OwnedTree(Path top) throws IOException {
+  OwnerRestorer(Path top) throws IOException {
     this.top = top;
     root = top.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("root");
     try (SecureDirectoryStream<Path> directory = open(top)) {

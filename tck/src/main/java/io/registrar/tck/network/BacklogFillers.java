@@ -12,7 +12,7 @@ import java.util.List;
  * Idle connections that fill the backlog of a listener which has stopped accepting. Linux then
  * drops attempts to connect, as a dead host does. Other systems may refuse them. Thread-safe.
  */
-final class FullBacklog implements AutoCloseable {
+final class BacklogFillers implements AutoCloseable {
   /** The backlog that the listener must have. */
   static final int SIZE = 50;
 

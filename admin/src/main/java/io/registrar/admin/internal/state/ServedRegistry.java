@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * leading, the registrar. Requests may arrive at any time; those that need a leader are redirected
  * or asked to retry. Thread-safe.
  */
-public final class Leader implements AutoCloseable {
+public final class ServedRegistry implements AutoCloseable {
   private final RetentionFlags retention;
   private final Optional<AccessHistory> access;
   private volatile Optional<ElectorView> elector = Optional.empty();
@@ -36,7 +36,7 @@ public final class Leader implements AutoCloseable {
   private Runnable leave = () -> {};
   private boolean closed;
 
-  public Leader(AdminSettings settings) {
+  public ServedRegistry(AdminSettings settings) {
     this.retention = settings.retention();
     this.access = settings.access().credentials().map(AccessHistory::new);
   }
