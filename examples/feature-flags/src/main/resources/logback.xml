@@ -6,6 +6,7 @@
     </encoder>
   </appender>
   <logger name="io.registrar.leader" level="INFO"/>
+  <logger name="io.registrar.internal.elector" level="INFO"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>
   </root>

@@ -1,10 +1,10 @@
 /**
  * {@code --registry=jdbc}: registries in an SQL database.
  *
- * <p>Start at {@link io.registrar.jdbc.JdbcStorageProvider}. {@code JdbcStorage} is one registry,
- * {@code Dialect} what differs by database, {@code JdbcSession} the commits and the resolution of
- * those in doubt, {@code Primary} every connection, and {@code ServerIdentityGuard} which servers
- * may be used.
+ * <p>Start at {@link io.registrar.jdbc.JdbcStorageProvider}. {@code JdbcStorage} is one registry.
+ * Below {@code internal}, it uses {@code connection} to find the primary, {@code session} to commit
+ * and read, and {@code election} to choose the leader. {@code Dialect} is what differs between
+ * {@code postgres} and {@code mysql}.
  *
  * <p>Internal, except for {@link io.registrar.jdbc.JdbcStorageProvider} and {@link
  * io.registrar.jdbc.JdbcLogin}.

@@ -53,6 +53,8 @@ class ShownWarningsTest {
   @ValueSource(
       strings = {
         "io.registrar.cli.FileOwnership",
+        "io.registrar.internal.base.disk.NamedFiles",
+        "io.registrar.internal.base.path.GarbledPaths",
         "io.registrar.internal.registrar.witness.WitnessFile",
         "io.registrar.internal.registrar.witness.WitnessUpdater",
         "io.registrar.jdbc.internal.mysql.RecoveredLog"

@@ -4,6 +4,6 @@
  * io.registrar.leader.LeaderListener}, which receives a registrar when elected.
  *
  * <p>This package has only the promised types. The elector's work begins in {@code
- * leader.internal.loop}.
+ * io.registrar.internal.elector.loop}.
  */
 package io.registrar.leader;

@@ -50,7 +50,7 @@ class BlockedCallbackTest {
   @Tag("slow")
   @Test
   void itShowsInHealthAndInTheLogUntilItReturns() {
-    try (var log = new CapturedLog("io.registrar.internal.calls")) {
+    try (var log = new CapturedLog("io.registrar.internal.registrar.calls")) {
       inCallback(this::blockUntilReleased);
       await().atMost(PATIENCE).until(() -> log.stacks().contains("blockUntilReleased"));
     }

@@ -46,7 +46,7 @@ class BlockedLeaderTest {
 
   @Test
   void itShowsInHealthAndInTheLogUntilItReturns() throws Exception {
-    try (var log = new CapturedLog("io.registrar.internal.calls");
+    try (var log = new CapturedLog("io.registrar.internal.registrar.calls");
         var elector = inMemory().options(it -> it.storeTimeout(SHORT)).start()) {
       Registrar registrar = elector.awaitLead(PATIENCE);
       var caller = new FutureTask<>(() -> registrar.applyAndWait(this::blockForACaller));

@@ -26,7 +26,7 @@ final class MasterLimits {
   static Duration of(String method, URI target) throws ReflectiveOperationException {
     Duration findLeader =
         sum(
-            limit("leader.internal.storage.Candidates", "LEADER_WITHIN"),
+            limit("internal.elector.storage.Candidates", "LEADER_WITHIN"),
             COPY,
             limit(ADMIN + "state.StoredAddress", "WAIT"));
     Duration commit = DEFAULTS.storeTimeout();

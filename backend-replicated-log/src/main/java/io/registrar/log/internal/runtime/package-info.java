@@ -1,7 +1,8 @@
 /**
  * Runs the consensus core with a thread, a clock, a store and a network. {@link LogNode} puts them
- * together, {@link ReplicaLoop} is the thread, {@code ReplicaDriver} carries out each output, and
- * {@link RunningMember} implements the port.
+ * together, and {@link RunningMember} implements the port. The threads are in {@code loop}, the
+ * warnings about peers in {@code monitor}, and the files that are read before a start in {@code
+ * offline}.
  *
  * <p>Internal: any release may change it.
  */

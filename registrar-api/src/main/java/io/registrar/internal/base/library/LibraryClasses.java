@@ -35,6 +35,8 @@ public final class LibraryClasses {
   }
 
   /**
+   * Whether the type is a library's, and not the application's own.
+   *
    * @param application the {@link #organisation} of a class of the application
    */
   public static boolean has(Class<?> type, String application) {

@@ -20,8 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DecodingFailure extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
-  private static final List<String> NOT_THE_APPLICATION =
-      List.of("java.", "jdk.", "sun.", "io.registrar.record.");
+  private static final List<String> JDK = List.of("java.", "jdk.", "sun.");
+
+  /** Literals, so that relocating the jar changes them too. */
+  private static final List<String> OUR_DECODERS =
+      List.of("io.registrar.record.", "io.registrar.internal.records.");
+
   private static final Pattern CLASS_NAME = Pattern.compile("[\\p{L}\\p{N}_.$/-]{1,200}");
 
   private final String why;
@@ -61,9 +65,8 @@ public final class DecodingFailure extends IllegalArgumentException {
     }
     String thrower =
         Stream.of(innermost.getStackTrace())
-            .takeWhile(frame -> !frame.getClassName().startsWith("io.registrar.record."))
-            .filter(
-                frame -> NOT_THE_APPLICATION.stream().noneMatch(frame.getClassName()::startsWith))
+            .takeWhile(frame -> OUR_DECODERS.stream().noneMatch(frame.getClassName()::startsWith))
+            .filter(frame -> JDK.stream().noneMatch(frame.getClassName()::startsWith))
             .filter(frame -> !Library.JACKSON.has(frame.getClassName()))
             .findFirst()
             .map(frame -> " in " + frame)

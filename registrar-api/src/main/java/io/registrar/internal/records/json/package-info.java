@@ -1,5 +1,5 @@
 /**
- * Internal: how values become JSON and come back whole. It may change in any release.
+ * How values become JSON and come back whole.
  *
  * <p>Its parts are, in reading order:
  *

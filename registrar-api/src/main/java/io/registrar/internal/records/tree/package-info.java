@@ -1,5 +1,5 @@
 /**
- * Internal: the persistent B+ tree that holds records in memory. It may change in any release.
+ * The persistent B+ tree that holds records in memory.
  *
  * <p>Publishing a view takes constant time, and a refused operation is undone by dropping its
  * version. Wide nodes keep cache misses few among a million records.

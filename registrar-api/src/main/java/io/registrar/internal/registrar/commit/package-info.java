@@ -9,6 +9,6 @@
  * </ol>
  *
  * <p>The other classes serve these four. None knows of expiry or of its clocks, which hear of
- * commits through a {@code CommitListener}; {@code internal.leading} ties them together.
+ * commits through a {@code CommitListener}; the package {@code leading} ties them together.
  */
 package io.registrar.internal.registrar.commit;

@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A round consists of passes. Each pass finds the records that are due, submits their removals
  * to the writer's queue, and waits for the outcomes. Each pass covers every kind of record, so that
- * no kind waits for another. {@linkplain io.registrar.internal.expiry This package's Javadoc} says
- * why a living worker keeps its lease, and when a dead worker's lease is removed.
+ * no kind waits for another. {@linkplain io.registrar.internal.registrar.expiry This package's
+ * Javadoc} says why a living worker keeps its lease, and when a dead worker's lease is removed.
  */
 public final class Expirer {
   private static final Logger LOG = LoggerFactory.getLogger(Expirer.class);
