@@ -3,7 +3,7 @@ package io.registrar.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -14,24 +14,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.registrar.fixture.checkout.Checkout;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Which package may use which, over all modules; {@code docs/architecture.md} says why. */
 @AnalyzeClasses(
@@ -45,6 +36,7 @@ class ArchitectureTest {
     }
   }
 
+  private static final String BASE = "io.registrar.internal.base.";
   private static final String[] BACKENDS = {
     "io.registrar.leveldb..",
     "io.registrar.jdbc..",
@@ -56,11 +48,11 @@ class ArchitectureTest {
   static final ArchRule theContractStandsAlone =
       classes()
           .that()
-          .resideInAnyPackage("io.registrar.spi", "io.registrar.spi.internal")
+          .resideInAnyPackage("io.registrar.spi", BASE + "value", BASE + "option")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "io.registrar.spi", "io.registrar.spi.internal", "java..", "org.jspecify..");
+              "io.registrar.spi", BASE + "value", BASE + "option", "java..", "org.jspecify..");
 
   /** {@code Mutex} says why, and {@code VirtualThreadsTest} runs the usual calls. */
   @ArchTest
@@ -78,16 +70,6 @@ class ArchitectureTest {
   static void theCoreLooksForNoFurtherInternalInterface(JavaClasses classes) {
     EqualBackends.check(classes);
   }
-
-  @ArchTest
-  static final ArchRule filesOnADiskKnowNothingOfRegistries =
-      noClasses()
-          .that()
-          .resideInAPackage("io.registrar.disk..")
-          .should()
-          .dependOnClassesThat(
-              resideInAPackage("io.registrar..")
-                  .and(resideOutsideOfPackage("io.registrar.disk..")));
 
   /** No answer shows whether a comparison takes as long wherever the first difference is. */
   @ArchTest
@@ -107,26 +89,6 @@ class ArchitectureTest {
           .callMethod(SecureRandom.class, "nextBytes", byte[].class);
 
   @ArchTest
-  static final ArchRule recordsKnowNoRegistrar =
-      noClasses()
-          .that()
-          .resideInAPackage("io.registrar.record")
-          .should()
-          .dependOnClassesThat(
-              resideInAnyPackage(
-                      "io.registrar", "io.registrar.operation..", "io.registrar.failover..")
-                  .and(not(simpleName("Operation")))); // a type may carry one for its expiry
-
-  @ArchTest
-  static final ArchRule theRegistrarKnowsNoOperation =
-      noClasses()
-          .that()
-          .resideInAnyPackage("io.registrar", "io.registrar.internal..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("io.registrar.operation..", "io.registrar.failover..");
-
-  @ArchTest
   static final ArchRule nobodyKnowsABackend =
       noClasses()
           .that()
@@ -139,23 +101,17 @@ class ArchitectureTest {
           .because("a storage is chosen by its name; only the starter also hands SQL a login");
 
   @ArchTest
-  static final ArchRule aBackendKnowsTheContractAlone =
+  static final ArchRule aBackendUsesTheLowestFloorAlone =
       noClasses()
           .that()
           .resideInAnyPackage(BACKENDS)
-          .or()
-          .resideInAPackage("io.registrar.memory")
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "io.registrar",
-              "io.registrar.internal.*..",
-              "io.registrar.record..",
-              "io.registrar.operation..",
-              "io.registrar.failover..",
-              "io.registrar.tck..",
-              "io.registrar.example..",
-              "io.registrar.server..");
+          .dependOnClassesThat(
+              resideInAPackage("io.registrar..")
+                  .and(resideOutsideOfPackages(BACKENDS))
+                  .and(
+                      resideOutsideOfPackages(
+                          BASE + ".", "io.registrar.spi..", "io.registrar.disk")));
 
   @ArchTest
   static final ArchRule theLibraryWorksWithoutGuice =
@@ -172,14 +128,16 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "io.registrar.micrometer..",
+              "io.registrar.micrometer",
+              "io.registrar.internal.tools.meter",
               "io.registrar.admin..",
               "io.registrar.example..",
               "io.registrar.server..",
               "io.registrar.spring")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("io.micrometer..", "io.registrar.micrometer..");
+          .resideInAnyPackage(
+              "io.micrometer..", "io.registrar.micrometer", "io.registrar.internal.tools.meter");
 
   @ArchTest
   static final ArchRule noBackendKnowsAnother =
@@ -188,80 +146,57 @@ class ArchitectureTest {
           .should()
           .notDependOnEachOther();
 
+  /** Each class of the core uses only what stands before it in {@link Floors}, or beside it. */
   @ArchTest
-  static final ArchRule noCycles = slices().assignedFrom(new Rooms()).should().beFreeOfCycles();
-
-  /** Makes a slice of each package directly below {@code io.registrar} or its {@code internal}. */
-  private static final class Rooms implements SliceAssignment {
-    private static final Pattern ROOM = Pattern.compile("io\\.registrar\\.((internal\\.)?\\w+)");
-
-    @Override
-    public SliceIdentifier getIdentifierOf(JavaClass type) {
-      Matcher room = ROOM.matcher(type.getPackageName());
-      boolean isValue = type.getName().startsWith("io.registrar.leader.LeaderEnd"); // in Ending
-      return room.lookingAt() && !isValue
-          ? SliceIdentifier.of(room.group(1))
-          : SliceIdentifier.ignore();
-    }
-
-    @Override
-    public String getDescription() {
-      return "rooms";
-    }
+  static void theCoreKeepsItsOrder(JavaClasses classes) {
+    assertThat(Floors.referencesAgainstTheOrder(classes))
+        .containsExactlyInAnyOrder(
+            // These two cross floors: a promised signature, and one table of all ends.
+            "RecordType -> Operation",
+            "Ending -> LeaderEnd",
+            // Factories.
+            "Registrar -> LeadingRegistrar",
+            "LeaderElector -> ElectorBuilder",
+            "LeaderListener -> ListenerList",
+            "LeaderListener -> PeriodicListener",
+            "StorageSource -> NamedStorage",
+            // Promised methods that hand their work on.
+            "RegistryLoss -> LossAcceptance",
+            "Witness -> WitnessFile",
+            "RegistrarOptions -> LoggedObserver",
+            "StorageOption -> UseOtherOptionException",
+            "StorageSettings -> OptionNames",
+            // A cut would add a public method to the builder.
+            "ElectorOptions -> ElectorBuilder");
   }
 
-  /** Each part of the elector uses only those after it, and no other module uses any. */
   @ArchTest
-  static void theElectorsPartsKeepTheirOrder(JavaClasses classes) {
-    List<String> parts =
-        Stream.of("loop", "candidacy", "state", "term", "storage")
-            .map(name -> "io.registrar.leader.internal." + name)
-            .toList();
-    for (int i = 0; i < parts.size(); i++) {
-      String[] users =
-          Stream.concat(Stream.of("io.registrar.leader"), parts.stream().limit(i + 1))
-              .toArray(String[]::new);
-      classes()
-          .that()
-          .resideInAPackage(parts.get(i))
-          .should()
-          .onlyHaveDependentClassesThat()
-          .resideInAnyPackage(users)
-          .check(classes);
-    }
+  static void theOrderLeavesNoPackageOut(JavaClasses classes) {
+    assertThat(Floors.packagesOfTheCore(classes))
+        .containsExactlyInAnyOrderElementsOf(Floors.packages());
   }
 
-  /** The protocol of calls knows the elector only as an embedder does. */
   @ArchTest
-  static final ArchRule callsUseNoOtherPartOfTheElector =
-      noClasses()
-          .that()
-          .resideInAPackage("io.registrar.leader.internal.call")
-          .should()
-          .dependOnClassesThat()
-          .haveNameMatching("io\\.registrar\\.leader\\.internal\\.(?!call\\.).*");
+  static void theNarrowerRulesOfTheCoreHold(JavaClasses classes) {
+    CoreRules.check(classes);
+  }
 
   @ArchTest
-  static void theInternalPackagesKeepTheOrderOfTheManual(JavaClasses classes) throws IOException {
-    String page = Files.readString(Checkout.file("docs/architecture.md"));
-    String order = page.replaceFirst("(?s).*after it in this order:([^.]*).*", "$1");
-    List<String> parts =
-        Pattern.compile("`(\\w+)`")
-            .matcher(order)
-            .results()
-            .map(it -> "io.registrar.internal." + it.group(1))
-            .toList();
-    assertThat(classes.getPackage("io.registrar.internal").getSubpackages())
-        .extracting(JavaPackage::getName)
-        .containsExactlyInAnyOrderElementsOf(parts);
-    for (int i = 1; i < parts.size(); i++) {
-      noClasses()
-          .that()
-          .resideInAPackage(parts.get(i))
+  static final ArchRule noCyclesBetweenModules =
+      slices()
+          .matching("io.registrar.(admin|cli|tck|server|example|benchmark|spring|shedlock|spark)..")
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(parts.subList(0, i).toArray(String[]::new))
-          .check(classes);
+          .beFreeOfCycles();
+
+  /** The top package of each backend counts too. */
+  @ArchTest
+  static void noCyclesInTheOtherBackends(JavaClasses classes) {
+    for (String backend : List.of("jdbc", "leveldb", "zookeeper")) {
+      slices()
+          .matching("io.registrar.(**)")
+          .should()
+          .beFreeOfCycles()
+          .check(classes.that(resideInAPackage("io.registrar." + backend + "..")));
     }
   }
 
@@ -272,16 +207,6 @@ class ArchitectureTest {
         .isNotEmpty()
         .allMatch(it -> it.getModifiers().contains(JavaModifier.PUBLIC));
   }
-
-  /** Internal packages may use the public interfaces, values and exceptions, but nothing above. */
-  @ArchTest
-  static final ArchRule internalPackagesDoNotUseWhatUsesThem =
-      noClasses()
-          .that()
-          .resideInAPackage("io.registrar.internal..")
-          .should()
-          .dependOnClassesThat()
-          .haveNameMatching("io\\.registrar\\.(leader\\.(?!LeaderEnd).*|Registry(Reader|Move))");
 
   @ArchTest
   static void theFrontNamesInternalClassesOnlyInItsFactories(JavaClasses classes) {
