@@ -57,7 +57,7 @@ public final class AdminServer implements AutoCloseable {
     this.port = port;
     this.address = address;
     port.attach(elector, address);
-    this.unfollow = elector.follow(() -> elector.registrar().ifPresent(port.leader()::leads));
+    this.unfollow = elector.follow(() -> elector.registrar().ifPresent(port.served()::leads));
   }
 
   /**

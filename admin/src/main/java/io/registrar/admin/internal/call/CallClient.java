@@ -42,7 +42,7 @@ final class CallClient {
   private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
 
   private final AdminSettings settings;
-  private final ServedRegistry leader;
+  private final ServedRegistry served;
   private @Nullable HttpClient client;
   private Optional<TlsMaterial> trusted = Optional.empty();
   private @Nullable Route proven;
@@ -55,9 +55,9 @@ final class CallClient {
 
   private record Answer(HttpResponse.ResponseInfo head, InputStream body) {}
 
-  CallClient(AdminSettings settings, ServedRegistry leader) {
+  CallClient(AdminSettings settings, ServedRegistry served) {
     this.settings = settings;
-    this.leader = leader;
+    this.served = served;
   }
 
   /** Whether the last request has failed in a way that no failover explains. For any thread. */

@@ -36,7 +36,7 @@ final class HttpWarmUp {
     try (AgentReregistration agentReregistration = injector.getInstance(AgentReregistration.class);
         AdminPort port = injector.getInstance(AdminPort.class)) {
       agentReregistration.begin(registrar, FailoverOptions.DEFAULT);
-      port.leader().leads(registrar);
+      port.served().leads(registrar);
       register(port.server(injector.getInstance(Extension.class)).start());
     }
   }

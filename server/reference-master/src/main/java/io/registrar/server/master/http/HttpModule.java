@@ -44,11 +44,11 @@ public final class HttpModule extends AbstractModule {
     AdminPort port = new AdminPort(settings);
     bind(AdminPort.class).toInstance(port);
     bind(AccessRules.class).toInstance(settings.access());
-    bind(ServedRegistry.class).toInstance(port.leader());
+    bind(ServedRegistry.class).toInstance(port.served());
     bind(AccessFilter.class).toInstance(port.access());
     bind(Changes.class).toInstance(port.changes());
     bind(HttpThreads.class).toInstance(port.threads());
-    bind(ReadSource.class).toInstance(new ReadSource(port.leader()));
+    bind(ReadSource.class).toInstance(new ReadSource(port.served()));
     bind(Handler.Wrapper.class).to(RegistrationShortcut.class);
   }
 }
