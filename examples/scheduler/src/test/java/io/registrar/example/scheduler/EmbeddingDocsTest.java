@@ -20,7 +20,7 @@ class EmbeddingDocsTest {
       List.of(
           "embedding.md",
           "records.md",
-          "expiry.md",
+          "clocks.md",
           "leases.md",
           "operations.md",
           "named-operations.md",

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Which stalls begin the grace anew, by the numbers in {@code docs/leases.md}. The limit is a
+ * Which stalls begin the grace anew, by the numbers in {@code docs/clocks.md}. The limit is a
  * quarter of the retention, which is 5 s here.
  */
 class StallLengthsTest {
