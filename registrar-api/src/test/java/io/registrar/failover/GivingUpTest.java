@@ -145,7 +145,7 @@ class GivingUpTest {
                     .filteredOn(line -> line.startsWith("| `" + name + "` |"))
                     .singleElement()
                     .asString()
-                    .contains("| unknown |", "request-keys.md"));
+                    .contains("| unknown |", "#request-keys"));
   }
 
   private static boolean offersFuture(Method method) {

@@ -6,7 +6,7 @@ import io.registrar.leader.foreign.Trap.Phase;
 import java.util.List;
 
 /**
- * The result that {@code docs/blocking.md} promises for a blocked call. The warnings must mention
+ * The result that {@code docs/operations.md} promises for a blocked call. The warnings must mention
  * one of {@code names}.
  */
 record Cell(List<String> names, boolean outOfOrder) {

@@ -24,7 +24,6 @@ class EmbeddingDocsTest {
           "leases.md",
           "operations.md",
           "named-operations.md",
-          "request-keys.md",
           "reading.md",
           "elector.md",
           "shutdown.md",

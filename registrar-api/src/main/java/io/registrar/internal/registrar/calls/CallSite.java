@@ -1,7 +1,7 @@
 package io.registrar.internal.registrar.calls;
 
 /**
- * Whose code a call runs. {@code docs/blocking.md} says what follows if the application's code
+ * Whose code a call runs. {@code docs/operations.md} says what follows if the application's code
  * blocks or throws; the comments here add the rare cases, and the calls of a storage.
  *
  * <p>A blocked call's stack is logged again each minute, for at most three threads of one site. A

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** What follows from a call that has not returned: the table of {@code docs/blocking.md}. */
+/** What follows from a call that has not returned: the table of {@code docs/operations.md}. */
 public enum CallVerdict {
   FINE,
   /** Its stack is logged, and the warnings name it. */
