@@ -13,7 +13,7 @@ import io.registrar.spi.Storage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What {@code docs/records.md} says of changing a type, on one store. */
+/** What {@code docs/migrations.md} says of changing a type, on one store. */
 class MixedVersionsTest {
   private final Storage storage = new InMemoryStorage();
 
