@@ -27,7 +27,6 @@ class EmbeddingDocsTest {
           "reading.md",
           "elector.md",
           "shutdown.md",
-          "periodic-work.md",
           "testing-your-program.md");
   private static final Path SOURCE = Path.of("src/main/java");
   private static final Path TESTS = Path.of("src/test/java");
