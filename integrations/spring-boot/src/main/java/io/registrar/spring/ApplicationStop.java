@@ -14,7 +14,7 @@ import org.springframework.context.event.ContextClosedEvent;
 
 /**
  * The order in which an application stops: {@link #onApplicationEvent}, {@link #begin}, {@link
- * #handOver} and {@link #stop}. {@code docs/shutdown.md} has the limits. An instance exists only
+ * #handOver} and {@link #stop}. {@code docs/elector.md} has the limits. An instance exists only
  * with ShedLock, to wait for the runs that hold a lock; it names none of ShedLock's types.
  */
 final class ApplicationStop implements ApplicationListener<ContextClosedEvent>, SmartLifecycle {

@@ -27,7 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
-/** The order and the limits of {@code docs/shutdown.md}, for work that never ends by itself. */
+/** The order and the limits of {@code docs/elector.md}, for work that never ends by itself. */
 @Tag("slow")
 class StarterStopOrderTest {
   private final Map<String, Long> steps = Collections.synchronizedMap(new LinkedHashMap<>());

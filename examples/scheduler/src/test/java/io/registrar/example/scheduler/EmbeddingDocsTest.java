@@ -26,7 +26,6 @@ class EmbeddingDocsTest {
           "named-operations.md",
           "reading.md",
           "elector.md",
-          "shutdown.md",
           "testing-your-program.md");
   private static final Path SOURCE = Path.of("src/main/java");
   private static final Path TESTS = Path.of("src/test/java");
