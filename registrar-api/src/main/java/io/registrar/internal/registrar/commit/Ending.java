@@ -5,7 +5,7 @@ import io.registrar.leader.LeaderEnd.Reason;
 
 /**
  * Every way in which a term, or an attempt to begin one, can end. Whoever meets the event names the
- * constant; all that follows is in its columns. {@code docs/elector.md} has this table for users.
+ * constant; all that follows is in its columns. {@code registrar-api/docs/endings.md} has this table.
  */
 public enum Ending {
   /** The program has called {@code close} or {@code standDown}. */

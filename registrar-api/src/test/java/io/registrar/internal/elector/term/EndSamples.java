@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The ends that each row of the table in {@code docs/elector.md} stands for. */
+/** The ends that each row of the table in {@code registrar-api/docs/endings.md} stands for. */
 final class EndSamples {
   /** The ends by the first words of their row. */
   final Map<String, List<EndReason>> byRow = new HashMap<>();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The table of ends in {@code docs/elector.md} says what {@link NextStep} decides. */
+/** The table in {@code registrar-api/docs/endings.md} says what {@link NextStep} decides. */
 class EndTableTest {
   private static final String HEADER =
       "| What happens | `reason()` | With `STANDBY` | With `EXIT` |";
@@ -60,7 +60,7 @@ class EndTableTest {
   }
 
   private static List<Row> table() throws IOException {
-    return Files.readAllLines(Checkout.file("docs/elector.md")).stream()
+    return Files.readAllLines(Checkout.file("registrar-api/docs/endings.md")).stream()
         .dropWhile(line -> !line.equals(HEADER))
         .takeWhile(line -> line.startsWith("|"))
         .skip(2)
