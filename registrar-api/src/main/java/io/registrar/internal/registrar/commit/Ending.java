@@ -5,7 +5,8 @@ import io.registrar.leader.LeaderEnd.Reason;
 
 /**
  * Every way in which a term, or an attempt to begin one, can end. Whoever meets the event names the
- * constant; all that follows is in its columns. {@code registrar-api/docs/endings.md} has this table.
+ * constant; all that follows is in its columns. {@code registrar-api/docs/endings.md} has this
+ * table.
  */
 public enum Ending {
   /** The program has called {@code close} or {@code standDown}. */
