@@ -110,7 +110,7 @@
     <!-- The formatter is slow, and so checks only with the slow tests and in CI. -->
     <formatter.phase>none</formatter.phase>
 
-    <!-- The tags that a run leaves out. bin/test chooses others, and docs/testing.md says what they mean. -->
+    <!-- The tags that a run leaves out. bin/test chooses others, and TESTING.md says what they mean. -->
     <test.excluded>slow | release | long</test.excluded>
 
     <!-- After this time, a test without a limit of its own is interrupted, and the stacks of all threads are printed. -->

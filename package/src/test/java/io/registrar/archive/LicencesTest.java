@@ -58,7 +58,7 @@ class LicencesTest {
         .allSatisfy(
             library ->
                 assertThat(licences.resolve(library.artifact()))
-                    .as("the licence of %s; see 'Add a library' in docs/changing.md", library)
+                    .as("the licence of %s; see 'Add a library' in CHANGING.md", library)
                     .isDirectoryRecursivelyContaining("glob:**/LICENSE*"));
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class CompatibilityPageTest {
   private static final Path PAGE = Checkout.file("docs/compatibility.md");
   private static final String STALE =
-      "docs/compatibility.md is stale; docs/testing.md has the command that makes it anew";
+      "docs/compatibility.md is stale; TESTING.md has the command that makes it anew";
 
   @Test
   void ruleGetsItsMostSignificantVerdict() {

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Reduces the output of {@code registrar compatibility} to the manual's page. It uses only the JDK,
- * so that {@code java} runs this file as it is; docs/testing.md has the command.
+ * so that {@code java} runs this file as it is; TESTING.md has the command.
  */
 final class ShortCompatibilityPage {
   private static final String PAGE =
@@ -21,7 +21,7 @@ final class ShortCompatibilityPage {
       # Storage compatibility
 
       This page shows how each tested configuration fares in the test kit. It is
-      [generated](testing.md#storage-compatibility-kit) from the kit's reports.
+      [generated](../TESTING.md#storage-compatibility-kit) from the kit's reports.
 
       %s
       ## Exceptions

@@ -39,7 +39,7 @@ class SparkLicencesTest {
                 texts.forEach(text -> assertThat(licences.resolve(text).normalize()).exists());
                 if (texts.isEmpty()) {
                   assertThat(licences.resolve(library.group(2) + "-" + library.group(3) + "-jar"))
-                      .as("see 'Add a library' in docs/changing.md")
+                      .as("see 'Add a library' in CHANGING.md")
                       .isDirectoryRecursivelyContaining("glob:**/LICENSE*");
                 }
               });
