@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** The JDBC backend under another name, which heads a column of docs/compatibility.md. */
+/** The JDBC backend under another name, which heads a column in docs/storage-contract.md. */
 public abstract class RenamedProvider implements StorageProvider {
   private final JdbcStorageProvider jdbc = new JdbcStorageProvider();
   private final String server;

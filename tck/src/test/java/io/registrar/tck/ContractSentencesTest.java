@@ -60,10 +60,11 @@ class ContractSentencesTest {
     assertThat(wrong).withFailMessage("%s%n%s", String.join("\n", wrong), HOW).isEmpty();
   }
 
-  /** Sentences and table rows, without titles, reasons, and the table of our own backends. */
+  /** Sentences and table rows, without titles, reasons, and the results of our own backends. */
   private static List<String> sentences() throws IOException {
+    String page = Files.readString(PAGE);
     String text =
-        Files.readString(PAGE)
+        page.substring(0, page.indexOf("## Results for each storage"))
             .replaceAll("(?m)^(#|\\[\\w+]: |\\|---).*$", "")
             .replaceAll("(?m)^\\|", "\n|")
             .replaceAll("\\*\\*[\\d.]+ [^*]*\\.\\*\\* |\\*\\*", "");

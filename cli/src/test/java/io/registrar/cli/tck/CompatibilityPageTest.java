@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 
 /** What the page shows, and that the one in {@code docs/} is no older than rules and storages. */
 class CompatibilityPageTest {
-  private static final Path PAGE = Checkout.file("docs/compatibility.md");
+  private static final Path PAGE = Checkout.file("docs/storage-contract.md");
   private static final String STALE =
-      "docs/compatibility.md is stale; TESTING.md has the command that makes it anew";
+      "the results in docs/storage-contract.md are stale; TESTING.md says how to make them anew";
 
   @Test
   void ruleGetsItsMostSignificantVerdict() {
@@ -65,7 +65,7 @@ class CompatibilityPageTest {
   @Test
   void thePageOfTheDocumentationHasEveryStorage() throws Exception {
     List<String> named = new ArrayList<>(cells(lineThatBegins("| property |")));
-    Files.readAllLines(PAGE).stream()
+    results().lines()
         .filter(line -> line.startsWith(CompatibilityPage.WITHOUT))
         .map(line -> line.substring(CompatibilityPage.WITHOUT.length(), line.length() - 1))
         .forEach(names -> named.addAll(List.of(names.split(", "))));
@@ -78,7 +78,7 @@ class CompatibilityPageTest {
   @Test
   void thePageOfTheDocumentationHasEveryRuleAndCapability() throws Exception {
     List<String> rows = new ArrayList<>();
-    for (String line : Files.readAllLines(PAGE)) {
+    for (String line : results().lines().toList()) {
       if (line.startsWith("| ")) {
         rows.add(cells(line).get(0));
       }
@@ -96,7 +96,7 @@ class CompatibilityPageTest {
     for (String storage : cells(lineThatBegins("| property |")).stream().skip(1).toList()) {
       assertThat(lineThatBegins("| " + storage + " |")).contains("Keeps the contract");
     }
-    assertThat(Files.readString(PAGE)).doesNotContain("**broken**");
+    assertThat(results()).doesNotContain("**broken**");
   }
 
   @Test
@@ -114,7 +114,7 @@ class CompatibilityPageTest {
 
   @Test
   void theExplanationOfGapsOmitsNoPart() throws Exception {
-    assertThat(Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("- ")))
+    assertThat(results().lines().filter(line -> line.startsWith("- ")))
         .isNotEmpty()
         .allSatisfy(part -> assertThat(gaps()).contains(part.substring(2, part.indexOf(':'))));
   }
@@ -146,6 +146,11 @@ class CompatibilityPageTest {
         .exists();
   }
 
+  private static String results() throws Exception {
+    String page = Files.readString(PAGE);
+    return page.substring(ShortCompatibilityPage.withoutResults(page).length());
+  }
+
   private static String gaps() {
     String page =
         CompatibilityPage.of(List.of(report("log", CompatibilityPage.OWN_ENSEMBLE)), List.of());
@@ -153,7 +158,7 @@ class CompatibilityPageTest {
   }
 
   private static String lineThatBegins(String beginning) throws Exception {
-    return Files.readAllLines(PAGE).stream()
+    return results().lines()
         .filter(line -> line.startsWith(beginning))
         .findFirst()
         .orElseThrow(() -> new AssertionError("no line '" + beginning + "': " + STALE));

@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reduces the output of {@code registrar compatibility} to the manual's page. It uses only the JDK,
- * so that {@code java} runs this file as it is; TESTING.md has the command.
+ * Reduces the output of {@code registrar compatibility} to the last section of the contract's page.
+ * It uses only the JDK, so that {@code java} runs this file as it is; TESTING.md has the command.
  */
 final class ShortCompatibilityPage {
-  private static final String PAGE =
+  private static final String HEADING = "## Results for each storage";
+  private static final String SECTION =
       """
-      # Storage compatibility
+      %s
 
-      This page shows how each tested configuration fares in the test kit. It is
-      [generated](../TESTING.md#storage-compatibility-kit) from the kit's reports.
+      These tables are [generated](../TESTING.md#storage-compatibility-kit) from the kit's reports.
 
       %s
-      ## Exceptions
+      ### Exceptions
 
-      Each storage has met %s tests, of these rules of the [contract](storage-contract.md): %s.
+      Each storage has met %s tests, of these rules: %s.
 
       H stands for the random histories. A storage passes the applicable tests of every rule
       that the table does not list for it. "Not applicable" means that the rule needs a
@@ -45,9 +45,19 @@ final class ShortCompatibilityPage {
 
   public static void main(String[] arguments) throws IOException {
     if (arguments.length != 2) {
-      throw new IllegalArgumentException("name the full page to read, and the short one to write");
+      throw new IllegalArgumentException("name the full page to read, and the contract's page");
     }
-    Files.writeString(Path.of(arguments[1]), of(Files.readString(Path.of(arguments[0]))));
+    Path page = Path.of(arguments[1]);
+    String results = of(Files.readString(Path.of(arguments[0])));
+    Files.writeString(page, withoutResults(Files.readString(page)) + results);
+  }
+
+  static String withoutResults(String page) {
+    int start = page.indexOf(HEADING);
+    if (start < 0) {
+      throw new IllegalArgumentException("the page to write lacks the heading '" + HEADING + "'");
+    }
+    return page.substring(0, start);
   }
 
   static String of(String full) {
@@ -56,8 +66,9 @@ final class ShortCompatibilityPage {
     String verdicts = full.substring(afterIntroduction, full.indexOf("\n## Results by rule"));
     List<List<String>> rules = rows(from(full, "| rule |", "\n\n"));
     List<String> counts = rows(from(full, "| tests in the kit |", "\n")).get(0);
-    return PAGE.formatted(
-        verdicts,
+    return SECTION.formatted(
+        HEADING,
+        verdicts.replaceAll("(?m)^## ", "### "),
         counts.stream().skip(1).distinct().collect(joining(" or ")),
         rules.stream().skip(1).map(row -> row.get(0)).collect(joining(", ")),
         exceptions(rules),
