@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/mesos-compatibility.md} names tests that exist. */
+/** The comparison with Mesos in {@code docs/reference-master.md} names tests that exist. */
 class CompatibilityPageTest {
-  private static final Path PAGE = ROOT.resolve("docs/mesos-compatibility.md");
+  private static final Path PAGE = ROOT.resolve("docs/reference-master.md");
   private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
   private static final Pattern METHOD = Pattern.compile("[A-Z]\\w*(?:Test|Rules)\\.\\w+");
   private static final Pattern TEST = // with its annotation, without a blank line between
