@@ -65,7 +65,8 @@ class CompatibilityPageTest {
   @Test
   void thePageOfTheDocumentationHasEveryStorage() throws Exception {
     List<String> named = new ArrayList<>(cells(lineThatBegins("| property |")));
-    results().lines()
+    results()
+        .lines()
         .filter(line -> line.startsWith(CompatibilityPage.WITHOUT))
         .map(line -> line.substring(CompatibilityPage.WITHOUT.length(), line.length() - 1))
         .forEach(names -> named.addAll(List.of(names.split(", "))));
@@ -158,7 +159,8 @@ class CompatibilityPageTest {
   }
 
   private static String lineThatBegins(String beginning) throws Exception {
-    return results().lines()
+    return results()
+        .lines()
         .filter(line -> line.startsWith(beginning))
         .findFirst()
         .orElseThrow(() -> new AssertionError("no line '" + beginning + "': " + STALE));

@@ -22,6 +22,7 @@ final class ShortCompatibilityPage {
       %s
 
       These tables are [generated](../TESTING.md#storage-compatibility-kit) from the kit's reports.
+      `replicated_log_ensemble` is a log of three members, and `replicated_log` one of a single member.
 
       %s
       ### Exceptions
@@ -68,11 +69,17 @@ final class ShortCompatibilityPage {
     List<String> counts = rows(from(full, "| tests in the kit |", "\n")).get(0);
     return SECTION.formatted(
         HEADING,
-        verdicts.replaceAll("(?m)^## ", "### "),
+        withoutDescriptions(verdicts).replaceAll("(?m)^## ", "### "),
         counts.stream().skip(1).distinct().collect(joining(" or ")),
         rules.stream().skip(1).map(row -> row.get(0)).collect(joining(", ")),
         exceptions(rules),
         from(full, "Not tested by the kit:", "\n## "));
+  }
+
+  /** Drops the second column of the verdicts, since each storage has its own page. */
+  private static String withoutDescriptions(String text) {
+    String table = from(text, "| storage | description |", "\n\n");
+    return text.replace(table, table.replaceAll("(?m)^(\\|[^|]*)\\|[^|]*", "$1"));
   }
 
   private static String exceptions(List<List<String>> rules) {
