@@ -110,7 +110,7 @@ final class CallClient {
 
   private URI find() throws UnavailableException {
     String base =
-        leader
+        served
             .another()
             .orElseThrow(() -> new UnavailableException("no other master leads"))
             .toString();
