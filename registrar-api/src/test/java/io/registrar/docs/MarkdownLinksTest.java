@@ -57,7 +57,9 @@ class MarkdownLinksTest {
     shipped.addAll(List.of(ROOT.resolve("CHANGELOG.md"), ROOT.resolve("LICENSE")));
     String index = prose(INDEX);
     String section =
-        index.substring(index.indexOf("## Operate it"), index.indexOf("## Write a backend"));
+        index.substring(index.indexOf("### Operate it"), index.indexOf("## Reference"))
+            + index.substring(index.indexOf("### Programs"), index.indexOf("## Explanation"))
+            + "[](losing-records.md) [](crash-detection.md)";
     List<Link> links = new ArrayList<>();
     for (Link entry : links(INDEX, section)) {
       links.addAll(links(entry.target(), prose(entry.target())));
