@@ -67,9 +67,10 @@
  * backlog, each round may also follow the pause of step 6 for another type.
  *
  * <p>R passes in real time if a second clock, such as another machine's, has shown that the stamp
- * was not behind the true time. Otherwise only the time in which a master leads counts towards R.
- * In that case add any time without a leader, and any time at the end of a term that its leader
- * measured but could not save.
+ * was not behind the true time. Otherwise only measured time counts towards R: that in which a
+ * master leads, and the time between two terms on one machine that was not rebooted. In that case
+ * add any other time without a leader, and any time at the end of a term that its leader measured
+ * but could not save.
  *
  * <ol start="7">
  *   <li><b>The lease is due</b> within 4 s after R, which allows for the difference between two
