@@ -76,9 +76,10 @@ class ArchiveTest {
   }
 
   /** Whoever follows it has the archive alone. */
-  @Test
-  void runbookLinksResolveInTheArchive() throws IOException {
-    Path runbook = root.resolve("docs/runbook.md");
+  @ParameterizedTest
+  @ValueSource(strings = {"runbook", "planned-changes", "disasters", "upgrading"})
+  void runbookLinksResolveInTheArchive(String name) throws IOException {
+    Path runbook = root.resolve("docs/" + name + ".md");
     List<MatchResult> links = LINK.matcher(Files.readString(runbook)).results().toList();
     assertThat(links).isNotEmpty();
     for (MatchResult link : links) {

@@ -8,15 +8,18 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The runbook has every section to which a message sends an operator. */
+/** The manual has every section to which a message sends an operator, on the page that it names. */
 class RunbookHeadingsTest {
-  /** Its masters name these, and run beside a newer manual during an upgrade. */
+  /**
+   * Its masters look for these "in the runbook", and run beside a newer manual during an upgrade.
+   */
   private static final List<String> NAMED_BY_THE_LAST_RELEASE =
       List.of(
           "A cloned machine",
@@ -35,40 +38,66 @@ class RunbookHeadingsTest {
   /** Where a literal goes on in the next one, or a text block in its next line. */
   private static final Pattern SEAM = Pattern.compile("(?<!\\\\)\"\\s*\\+\\s*\"|\\\\\\R\\s*");
 
-  // LossAdvice chooses its heading apart from the words "in the runbook", hence "follow".
+  // LossAdvice chooses its heading apart from the page, hence "follow".
   private static final Pattern NAMED =
       Pattern.compile(
-          "[\"']([A-Z][\\w ]+)\\\\?[\"'] in the runbook|follow \\\\\"([A-Z][\\w ]+)\\\\\"");
+          "[\"']([A-Z][\\w ]+)\\\\?[\"'] in (?:the (runbook)|docs/([\\w-]+)\\.md)"
+              + "|follow \\\\\"([A-Z][\\w ]+)\\\\\"(?=[^;]*? in docs/([\\w-]+)\\.md)");
+
+  private record Section(String page, String heading) {}
 
   @Test
   void hasThoseThatMessagesName() throws IOException {
-    Set<String> named = new TreeSet<>();
+    Set<Section> named = new HashSet<>();
     collect(ROOT, named);
-    assertThat(named).contains("Two logs", "Another directory", "Every voter is lost");
-    assertThat(headings()).containsAll(named);
+    assertThat(named)
+        .contains(
+            new Section("runbook", "A full disk"),
+            new Section("planned-changes", "Members with different names"),
+            new Section("disasters", "Another directory"),
+            new Section("disasters", "Every voter is lost"));
+    for (Section section : named) {
+      assertThat(headings(section.page())).as(section.page()).contains(section.heading());
+    }
   }
 
   @Test
-  void keepsThoseThatAReleaseNames() throws IOException {
-    assertThat(headings()).containsAll(NAMED_BY_THE_LAST_RELEASE);
+  void theRunbookLinksToThoseThatAReleaseNames() throws IOException {
+    assertThat(procedures()).containsAll(NAMED_BY_THE_LAST_RELEASE);
   }
 
-  private static List<String> headings() throws IOException {
-    return Files.readAllLines(ROOT.resolve("docs/runbook.md")).stream()
+  /** The texts of the runbook's links to the pages of procedures. */
+  private static List<String> procedures() throws IOException {
+    return Pattern.compile("\\[([^]]+)]\\((?:disasters|planned-changes)\\.md#")
+        .matcher(Files.readString(ROOT.resolve("docs/runbook.md")))
+        .results()
+        .map(link -> link.group(1))
+        .toList();
+  }
+
+  private static List<String> headings(String page) throws IOException {
+    return Files.readAllLines(ROOT.resolve("docs/" + page + ".md")).stream()
         .filter(line -> line.matches("##+ .*"))
         .map(line -> line.replaceFirst("#+ ", ""))
         .toList();
   }
 
+  private static Section section(MatchResult found) {
+    if (found.group(1) == null) {
+      return new Section(found.group(5), found.group(4));
+    }
+    return new Section(found.group(found.group(2) == null ? 3 : 2), found.group(1));
+  }
+
   /** Never enters build output, which other modules change while this test runs. */
-  private static void collect(Path directory, Set<String> named) throws IOException {
+  private static void collect(Path directory, Set<Section> named) throws IOException {
     try (DirectoryStream<Path> children = Files.newDirectoryStream(directory, "[!.]*")) {
       for (Path child : children) {
         if (child.toString().endsWith(".java")) {
           NAMED
               .matcher(SEAM.matcher(Files.readString(child)).replaceAll(""))
               .results()
-              .forEach(it -> named.add(it.group(it.group(1) == null ? 2 : 1)));
+              .forEach(it -> named.add(section(it)));
         } else if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)
             && !child.endsWith("target")
             && !child.endsWith("src/test")) {

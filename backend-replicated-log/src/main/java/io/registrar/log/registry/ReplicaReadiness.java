@@ -212,7 +212,7 @@ final class ReplicaReadiness {
               + " .ensemble file, and start it again. Only if this one is meant to replace the"
               + " other, stop the other, move away the same files here, and start this one again."
               + " If one of the two is a clone of the other's machine, see \"A cloned machine\" in"
-              + " the runbook";
+              + " docs/disasters.md";
       case SUPERSEDED -> "another process was started on a copy of its directory; stop one of them";
       case FOUNDED_ALONE ->
           "it has created its own log, but is a member of another, and only one of them may be"

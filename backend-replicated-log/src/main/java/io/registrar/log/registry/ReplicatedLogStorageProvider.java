@@ -85,7 +85,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
                   + " names {}. Run this again with {log_listen}={} instead of {log_members}, and"
                   + " let that master lead. Then, for each other master in turn: run 'registrar"
                   + " member add ID@HOST:PORT', start it with the options that this prints, and run"
-                  + " 'registrar member promote ID'. See \"Move to a log of three\" in the runbook",
+                  + " 'registrar member promote ID'. See \"Move to a log of three\" in docs/planned-changes.md",
               options.members().size(),
               MemberAddress.write(options.listen().orElseThrow())));
     }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Real members that an operator adds and removes by the runbook. Each knows only the voters of its
+ * Real members that an operator adds and removes by the manual. Each knows only the voters of its
  * first start, and a new one takes the address of a removed one if there is any.
  */
 final class AgingEnsemble implements AutoCloseable {

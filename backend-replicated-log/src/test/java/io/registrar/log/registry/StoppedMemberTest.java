@@ -79,7 +79,7 @@ class StoppedMemberTest {
               "log_replica_id",
               "leave the other process running",
               "stop the other",
-              "see \"A cloned machine\" in the runbook");
+              "see \"A cloned machine\" in docs/disasters.md");
       ensemble.close(1);
       elsewhere.close(1);
       moveAway(elsewhere.directory(1));

@@ -22,7 +22,7 @@ public interface Peers {
           + " from a restore or move, or from masters that ran alone. Check the mounts, and compare"
           + " each master's registry, version and number of records in 'registrar status', with all"
           + " masters in --master. Keep the log that has the records you need. Move the other's"
-          + " files aside, and delete nothing: see \"Two logs\" in the runbook";
+          + " files aside, and delete nothing: see \"Two logs\" in docs/disasters.md";
 
   /** The address of each member. */
   AddressBook addresses();

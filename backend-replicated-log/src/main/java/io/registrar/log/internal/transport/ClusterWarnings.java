@@ -100,7 +100,7 @@ final class ClusterWarnings {
             """
             member %s calls the registry '%s', but member %s of the same log calls it '%s'. A new \
             disk joins only members of its own name, so give all the same %s: see "Members with \
-            different names" in the runbook"""
+            different names" in docs/planned-changes.md"""
                 .formatted(
                     options.self().value(),
                     registry.orElseThrow(),

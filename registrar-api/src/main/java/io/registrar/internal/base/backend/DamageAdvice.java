@@ -12,7 +12,7 @@ public final class DamageAdvice {
   private static final String SALVAGE =
       "run 'registrar snapshot save FILE --salvage' with the storage's flags";
   private static final String FOUND =
-      ". See \"Records changed by hand\" in the runbook. The damage: ";
+      ". See \"Records changed by hand\" in docs/disasters.md. The damage: ";
 
   private DamageAdvice() {}
 

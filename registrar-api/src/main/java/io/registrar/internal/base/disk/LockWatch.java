@@ -116,7 +116,7 @@ public final class LockWatch implements Closeable {
                   + " now names another owner ("
                   + text
                   + "), so this process writes nothing more there; stop one of the two, and see"
-                  + " 'A lock that was taken' in the runbook");
+                  + " 'A lock that was taken' in docs/disasters.md");
     }
   }
 

@@ -98,7 +98,7 @@ public final class OpenedDirectory implements Closeable {
     return "another directory is now at "
         + another
         + ", in place of the one that was opened there; change nothing in it, and see 'Another"
-        + " directory' in the runbook";
+        + " directory' in docs/disasters.md";
   }
 
   /**

@@ -139,7 +139,7 @@ public final class FileChecks implements AutoCloseable {
             "its storage's file "
                 + path
                 + " was replaced, or another directory is now at that path; change nothing there,"
-                + " and see 'Another directory' in the runbook");
+                + " and see 'Another directory' in docs/disasters.md");
   }
 
   @Override

@@ -49,7 +49,7 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
     CALL_BLOCKED("%s; the log shows where it is stuck", Effect.SPOILS_TAKEOVER),
     FILE_DELETED(
         "its storage's file %s, so this master's own data will be gone at its next start;"
-            + " see 'Deleted files' in the runbook",
+            + " see 'Deleted files' in docs/disasters.md",
         Effect.SPOILS_TAKEOVER),
 
     UNWRITABLE("its storage takes no write: %s"),

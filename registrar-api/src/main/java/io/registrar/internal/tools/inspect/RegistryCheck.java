@@ -49,7 +49,7 @@ public final class RegistryCheck {
               + records.digest()
               + ": "
               + RegistryValidation.explain(RegistryHeader.read(snapshot.header()), records)
-              + "; stop no master, and see \"Records changed by hand\" in the runbook");
+              + "; stop no master, and see \"Records changed by hand\" in docs/disasters.md");
     }
     for (RecordType<?> type : RegistrarOptions.BUILT_IN) {
       String kind = type.kind();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The runbook's "Switch by logical replication", with the page's commands and beside a writer. The
+ * The manual's "Switch by logical replication", with the page's commands and beside a writer. The
  * masters' address is a pair of proxies, of which one at a time is open. As on a managed database,
  * only the provider is a superuser.
  */
@@ -71,7 +71,7 @@ class BlueGreenSwitchTest {
   @ParameterizedTest
   @CsvSource({"v-one, v-two, EMPTY", "registrar, registrar, KEPT"})
   void noWriteStaysOnTheOldServer(String first, String second, Disk disk) throws Exception {
-    ManualSection page = ManualSection.of("runbook.md", "Switch by logical replication");
+    ManualSection page = ManualSection.of("planned-changes.md", "Switch by logical replication");
     masters.start(1, disk, flags(first)).leading();
     masters.start(2, disk, flags(second)).await("stands by");
     replicate();
@@ -108,7 +108,7 @@ class BlueGreenSwitchTest {
   void aLaterUserLeadsOnlyOnceTheSwitchIsGivenUp() throws Exception {
     masters.start(1, Disk.KEPT, flags("v-one")).leading();
     masters.startWriter();
-    ManualSection page = ManualSection.of("runbook.md", "Switch by logical replication");
+    ManualSection page = ManualSection.of("planned-changes.md", "Switch by logical replication");
     assertThat(shell.run(page.first("NOLOGIN"))).contains("ALTER ROLE \"v-one\" NOLOGIN");
     createUser(blue, "v-later");
     masters.start(2, Disk.EMPTY, flags("v-later")).await("permission denied");
@@ -123,7 +123,7 @@ class BlueGreenSwitchTest {
 
   @Test
   void theCheckStopsTheSwitchWhileTheRevokeHasNoEffect() throws Exception {
-    ManualSection page = ManualSection.of("runbook.md", "Switch by logical replication");
+    ManualSection page = ManualSection.of("planned-changes.md", "Switch by logical replication");
     String check = page.first("nobody leads");
     masters.start(1, Disk.KEPT, flags("v-one")).leading().shutDown();
     sql(blue, "create role migration");

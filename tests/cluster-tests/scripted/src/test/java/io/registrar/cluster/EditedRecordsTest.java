@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The runbook's "Records changed by hand", with the page's commands and beside a writer. */
+/** The manual's "Records changed by hand", with the page's commands and beside a writer. */
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EditedRecordsTest {
@@ -42,10 +42,10 @@ class EditedRecordsTest {
   private ManualSection page;
 
   @BeforeEach
-  void openTheRunbook() throws IOException {
+  void openTheManual() throws IOException {
     masters = new BusyMasters(home);
     shell = new OperatorShell(home);
-    page = ManualSection.of("runbook.md", "Records changed by hand");
+    page = ManualSection.of("disasters.md", "Records changed by hand");
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The runbook's "Keep the masters' copies", with the page's commands. */
+/** The manual's "Keep the masters' copies", with the page's commands. */
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KeptCopyTest {
@@ -20,7 +20,7 @@ class KeptCopyTest {
 
   @Test
   void theCopyOfAMasterWithoutALogIsRestored() throws Exception {
-    ManualSection page = ManualSection.of("runbook.md", "Deleted files");
+    ManualSection page = ManualSection.of("disasters.md", "Deleted files");
     OperatorShell shell = new OperatorShell(home);
     String member = "--log_members=" + new Ports().members(2) + " --log_replica_id=";
     String restored = "--registry=leveldb --work_dir=" + home.resolve("work1");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three masters on ZooKeeper move to a log of three while agents come and go. The commands are read
- * from the runbook; only addresses, directories and {@code systemctl} are this test's own.
+ * from the manual; only addresses, directories and {@code systemctl} are this test's own.
  */
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -37,8 +37,8 @@ class MoveToLogOfThreeTest {
   @AutoClose private final Cluster<ChildMaster> masters = new Cluster<>(SOON);
 
   @Test
-  void fromZooKeeperByTheRunbook() throws Exception {
-    List<String> steps = ManualSection.of("runbook.md", "Move to a log of three").scripts();
+  void fromZooKeeperByTheManual() throws Exception {
+    List<String> steps = ManualSection.of("planned-changes.md", "Move to a log of three").scripts();
     assertThat(steps).hasSize(5);
     leaveAFormerLog();
     try (Quorum zooKeeper = Quorum.start(40)) {

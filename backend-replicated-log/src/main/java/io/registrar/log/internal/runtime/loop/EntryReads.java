@@ -144,7 +144,7 @@ public final class EntryReads {
     if (damaged.isEmpty() && Files.exists(file)) {
       LOG.error(
           "{}, and no other member has this log. Do not stop this master, whose memory may hold"
-              + " the only copy of the records; see 'Deleted files' in the runbook",
+              + " the only copy of the records; see 'Deleted files' in docs/disasters.md",
           found.getMessage());
       driver.metrics().damaged(1);
       damaged = Optional.of(EmptiedFile.contentsOf(file));

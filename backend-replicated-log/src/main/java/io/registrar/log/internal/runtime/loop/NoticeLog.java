@@ -35,7 +35,7 @@ final class NoticeLog {
                   + self.value()
                   + ". Stop that copy, and move its files aside before it starts again. If this"
                   + " master has just started, its disk was restored from an older copy, or it is"
-                  + " the clone. See \"A cloned machine\" in the runbook. If a majority was restored,"
+                  + " the clone. See \"A cloned machine\" in docs/disasters.md. If a majority was restored,"
                   + " those members may have led and acknowledged writes that only their masters'"
                   + " memory still has: stop none of them, and see \"A lost majority\"";
         };
@@ -55,7 +55,7 @@ final class NoticeLog {
       case DUPLICATE_ID ->
           "is claimed by a second process with another directory, while the first is still"
               + " running; the second is refused. First check the second's log_replica_id, which is"
-              + " 1 unless it is set. If it is a clone, see \"A cloned machine\" in the runbook";
+              + " 1 unless it is set. If it is a clone, see \"A cloned machine\" in docs/disasters.md";
     };
   }
 }

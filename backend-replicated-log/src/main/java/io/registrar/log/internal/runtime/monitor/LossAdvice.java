@@ -62,7 +62,7 @@ final class LossAdvice {
               + MOUNTS
               + " If the disks are gone, bring an old disk back if you can, or else restore a"
               + " backup, as"
-              + " \"Every log is lost\" in the runbook describes";
+              + " \"Every log is lost\" in docs/disasters.md describes";
     };
   }
 
@@ -73,7 +73,7 @@ final class LossAdvice {
             ? "keep the records of a member without a vote, such as a learner: follow \"Every"
                 + " voter is lost\""
             : "follow \"A lost majority\"")
-        + " in the runbook. Members that were put back from snapshots may have led since, so keep"
+        + " in docs/disasters.md. Members that were put back from snapshots may have led since, so keep"
         + " the masters' copies before you stop them";
   }
 

@@ -60,7 +60,7 @@ public final class TlsMismatchException extends IOException {
                 spelling.apply("log_tls_cert"),
                 spelling.apply("log_tls_key"),
                 spelling.apply("log_tls_ca"))
-        + " (see \"Add TLS to the log\" in the runbook). If they already agree, two ports are"
+        + " (see \"Add TLS to the log\" in docs/planned-changes.md). If they already agree, two ports are"
         + " mixed up: "
         + spelling.apply("log_members")
         + " takes the log's port, and HTTP clients need the HTTP port";

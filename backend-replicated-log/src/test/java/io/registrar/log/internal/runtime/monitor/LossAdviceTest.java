@@ -22,7 +22,7 @@ class LossAdviceTest {
     String advice = advice(new Loss(finding, TWO, ONE, ONE));
     assertThat(advice).containsOnlyOnce("First check that each volume is mounted");
     assertThat(advice.substring(0, advice.indexOf("mistyped work directory")))
-        .doesNotContain("runbook", "backup", "gone for good");
+        .doesNotContain("disasters.md", "backup", "gone for good");
   }
 
   @Test
