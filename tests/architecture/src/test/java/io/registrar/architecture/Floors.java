@@ -45,6 +45,10 @@ final class Floors {
           .map(name -> name.equals(".") ? "io.registrar" : "io.registrar." + name)
           .toList();
 
+  private static final String OTHER_MODULES =
+      "io[.]registrar[.](jdbc|leveldb|log|zookeeper|admin|cli|tck|server|example|benchmark"
+          + "|shedlock|spark|spring)([.].*)?";
+
   private Floors() {}
 
   private static String internal(String floor, String packages) {
@@ -76,7 +80,7 @@ final class Floors {
   private static Stream<JavaClass> core(JavaClasses classes) {
     return classes.stream()
         .filter(it -> !it.getSimpleName().equals("package-info"))
-        .filter(it -> it.getSource().orElseThrow().getUri().toString().contains("/registrar-api/"));
+        .filter(it -> !it.getPackageName().matches(OTHER_MODULES));
   }
 
   private static JavaClass outermost(JavaClass type) {
