@@ -81,6 +81,31 @@ public final class CachedValue<T> {
     }
   }
 
+  /**
+   * As {@link #get}, but a value beyond this age is of no use. The caller then waits for the read
+   * that another has begun, unless the one before that has failed.
+   *
+   * @param wait how long a read can take
+   */
+  public Reading<T> getNoOlderThan(Duration oldest, Duration wait) throws UnavailableException {
+    Reading<T> found = get();
+    if (found.age().compareTo(oldest) <= 0) {
+      return found;
+    }
+    if (!begin(failed ? 0 : wait.toMillis())) {
+      throw new UnavailableException("the storage has not answered yet");
+    }
+    try {
+      Optional<Reading<T>> meanwhile = latest.filter(last -> last.begun() != found.begun());
+      if (meanwhile.isEmpty() && failed) {
+        throw new UnavailableException("the storage has not answered");
+      }
+      return meanwhile.isPresent() ? meanwhile.get() : read();
+    } finally {
+      reading.unlock();
+    }
+  }
+
   /** Refreshes the value on another thread, unless one does so already, and waits a little. */
   public void refreshInBackground(Duration wait) {
     FutureTask<Reading<T>> next = new FutureTask<>(this::getForNobody);

@@ -1,6 +1,7 @@
 package io.registrar.internal.elector.storage;
 
 import io.registrar.internal.elector.follow.CachedValue;
+import io.registrar.internal.elector.follow.CachedValue.Reading;
 import io.registrar.internal.registrar.calls.CallSite;
 import io.registrar.internal.registrar.calls.ForeignCalls;
 import io.registrar.record.MasterInfo;
@@ -15,6 +16,7 @@ import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /** Who this master is in the election of its current storage, and who leads there. Thread-safe. */
@@ -24,6 +26,9 @@ public final class Candidates {
 
   private static final Duration LEADER_WITHIN = Duration.ofSeconds(5);
 
+  /** While callers keep asking, an answer is never older than its own query and the next. */
+  private static final Duration LEADER_FORGOTTEN = LEADER_WITHIN.multipliedBy(2);
+
   private final CurrentStorage storage;
   private final ForeignCalls calls;
   private final Object announcing = new Object();
@@ -32,6 +37,9 @@ public final class Candidates {
 
   /** The address that operators see; empty if it is the one in {@link #self}. */
   private volatile Optional<String> shownAs = Optional.empty();
+
+  /** When this master has last won the election, by {@link System#nanoTime}. */
+  private volatile OptionalLong wonAt = OptionalLong.empty();
 
   public Candidates(CurrentStorage storage, ForeignCalls calls) {
     this.storage = storage;
@@ -68,7 +76,12 @@ public final class Candidates {
   }
 
   public Optional<Leadership> campaign(Election election, Duration round) throws StorageException {
-    return calls.make(CallSite.ELECTION, round, () -> election.campaign(self(), round));
+    Optional<Leadership> won =
+        calls.make(CallSite.ELECTION, round, () -> election.campaign(self(), round));
+    if (won.isPresent()) {
+      wonAt = OptionalLong.of(System.nanoTime());
+    }
+    return won;
   }
 
   /**
@@ -76,7 +89,10 @@ public final class Candidates {
    * this master's address.
    */
   public Optional<Candidate> leader() throws UnavailableException {
-    return leader.get().value().filter(one -> !isSelf(one));
+    Reading<Optional<Candidate>> found = leader.getNoOlderThan(LEADER_FORGOTTEN, LEADER_WITHIN);
+    // Whoever led before this master's own term does not lead now.
+    boolean isOver = wonAt.stream().anyMatch(won -> found.begun() - won < 0);
+    return found.value().filter(one -> !isOver && !isSelf(one));
   }
 
   private boolean isSelf(Candidate one) {

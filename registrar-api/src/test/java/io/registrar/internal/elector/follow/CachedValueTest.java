@@ -8,8 +8,10 @@ import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class CachedValueTest {
@@ -64,6 +66,39 @@ class CachedValueTest {
     assertThat(second).isNotDone();
     answered.countDown();
     assertThat(second.get(60, TimeUnit.SECONDS)).isEqualTo(2);
+  }
+
+  @Test
+  void aCallerWhoCannotUseAnOldReadingWaitsForTheNext() throws Exception {
+    CountDownLatch reading = new CountDownLatch(1);
+    CountDownLatch answered = new CountDownLatch(1);
+    CachedValue<Integer> slow =
+        new CachedValue<>(
+            () -> {
+              int read = reads.incrementAndGet();
+              if (read == 2) {
+                reading.countDown();
+                await(answered);
+              }
+              return read;
+            },
+            Duration.ZERO);
+    Duration minute = Duration.ofMinutes(1);
+    assertThat(slow.getNoOlderThan(minute, minute).value()).isEqualTo(1);
+    CompletableFuture<Integer> second = CompletableFuture.supplyAsync(() -> value(slow));
+    await(reading);
+
+    assertThat(slow.getNoOlderThan(minute, minute).value()).as("young enough").isEqualTo(1);
+    assertThatThrownBy(() -> slow.getNoOlderThan(Duration.ZERO, Duration.ofMillis(1)))
+        .isInstanceOf(UnavailableException.class);
+    FutureTask<Integer> third =
+        new FutureTask<>(() -> slow.getNoOlderThan(Duration.ZERO, minute).value());
+    Thread waiter = new Thread(third);
+    waiter.start();
+    Awaitility.await().until(() -> waiter.getState() == Thread.State.TIMED_WAITING);
+    answered.countDown();
+
+    assertThat(third.get(60, TimeUnit.SECONDS)).isEqualTo(second.get(60, TimeUnit.SECONDS));
   }
 
   @Test
