@@ -82,12 +82,13 @@ public final class MesosKinds {
     };
   }
 
-  /** Whether the entry is about a machine with this host name or address. */
+  /** Whether the entry is about a machine with this host name or address, however spelt. */
   public static boolean isOfMachine(AuditEntry entry, String name) {
     return Machine.TYPE.kind().equals(entry.subjectKind())
         && entry.subjects().stream()
             .flatMap(id -> Stream.of(id.split("@", -1)))
-            .anyMatch(name::equalsIgnoreCase);
+            .map(MachineId::nameOf)
+            .anyMatch(MachineId.nameOf(name)::equals);
   }
 
   /** Whether a built-in type reads all of this record. */

@@ -110,9 +110,11 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
                     + ", version "
                     + backup.path("version").asLong()
                     + Cells.printable(placeOfBackup())
-                : backup.has("intervalSeconds")
-                    ? "none yet"
-                    : "none; set backup_dir to enable backups"));
+                : !cluster.storage().has("version")
+                    ? "unknown, since no master has read the records"
+                    : backup.has("intervalSeconds")
+                        ? "none yet"
+                        : "none; set backup_dir to enable backups"));
   }
 
   /** The registry records a backup, but only the master that wrote it has the file. */

@@ -48,11 +48,16 @@ public final class ErrorMapper {
   public static void answer(Throwable problem, Context ctx) {
     RequestException answer = explain(problem, ctx.method() + " " + ctx.path());
     answer.headers().forEach(ctx::header);
+    if (answer.status() == 401 && Browsers.isConsole(ctx)) {
+      ctx.header("WWW-Authenticate", Browsers.QUIET_CHALLENGE);
+    }
     String message = PrivateKinds.of(ctx).message(ctx, answer);
     if (Reconnect.suits(
         ServletContextRequest.getServletContextRequest(ctx.req()), answer.status())) {
       Reconnect.send(
           ctx, message, answer.headers().getOrDefault("Retry-After", RETRY_AFTER_SECONDS));
+    } else if (Browsers.opensPage(ctx)) {
+      Browsers.sendError(ctx, answer.status(), message);
     } else {
       JsonResponses.error(ctx, answer.status(), message);
     }

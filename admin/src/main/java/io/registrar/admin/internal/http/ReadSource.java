@@ -5,6 +5,7 @@ import io.javalin.http.Handler;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.internal.registrar.leading.LeadingRegistrar;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.RecordType;
@@ -30,7 +31,11 @@ public record ReadSource(ServedRegistry served) {
       return registrar.get().registry();
     }
     try {
-      RegistryCopy copy = served.standby().orElseThrow(NotLeadingException::new).copy();
+      ElectorView standby = served.standby().orElseThrow(NotLeadingException::new);
+      // In an outage, a read of the storage can take longer than the console waits.
+      Optional<RegistryCopy> quick =
+          Browsers.isConsole(ctx) ? served.currentCopy(standby) : Optional.empty();
+      RegistryCopy copy = quick.isPresent() ? quick.get() : standby.copy();
       reportAge(ctx, copy.age());
       return copy.registry();
     } catch (UnavailableException e) {

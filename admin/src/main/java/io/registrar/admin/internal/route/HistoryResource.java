@@ -1,5 +1,6 @@
 package io.registrar.admin.internal.route;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.http.JsonBody;
@@ -19,6 +20,7 @@ import io.registrar.record.AuditEntry;
 import io.registrar.record.Registry;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +56,9 @@ record HistoryResource(ReadSource readSource) implements Resource {
         sequence(query, "before").or(() -> Optional.of("").filter(end -> after.isEmpty()));
     int latest = query.count("latest", Integer.MAX_VALUE, Integer.MAX_VALUE);
     Registry registry = readSource.registry(ctx);
+    List<AuditEntry> all = AuditEntry.history(registry).toList();
     Stream<AuditEntry> found =
-        AuditEntry.history(registry)
+        all.stream()
             .filter(filter)
             .filter(entry -> agent.isEmpty() || entry.concerns(Agent.TYPE, agent.get()));
     Page<AuditEntry> page =
@@ -71,13 +74,22 @@ record HistoryResource(ReadSource readSource) implements Resource {
               AuditEntry.TYPE.codec(),
               page.items().stream().map(entry -> PrivateKinds.of(ctx).entry(ctx, entry)));
           if (query.find("latest").isPresent()) {
-            json.writeArrayFieldStart("existing");
-            for (String subject : existing(registry, page.items())) {
-              json.writeString(subject);
-            }
-            json.writeEndArray();
+            write(json, "existing", existing(registry, page.items()));
+            write(
+                json,
+                "kinds",
+                all.stream().map(AuditEntry::subjectKind).distinct().sorted().toList());
           }
         });
+  }
+
+  private static void write(JsonGenerator json, String field, Collection<String> texts)
+      throws IOException {
+    json.writeArrayFieldStart(field);
+    for (String text : texts) {
+      json.writeString(text);
+    }
+    json.writeEndArray();
   }
 
   /** The subjects that are records now, as {@code KIND/ID}. */
