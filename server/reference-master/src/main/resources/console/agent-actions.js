@@ -6,14 +6,14 @@ import {enteredDuration} from "./time.js";
 export function actionsFor(agent) {
   return [
     !agent.drain && drain(agent),
-    agent.deactivated ? reactivate(agent) : deactivate(agent),
+    agent.drain?.state !== "DRAINING" && (agent.deactivated ? reactivate(agent) : deactivate(agent)),
     gone(agent),
   ].filter(Boolean).map(action => ({...action, isCurrent: () => isCurrent(agent)}));
 }
 
 /** An agent registers again at any time, so only what a dialog speaks of counts. */
 async function isCurrent(shown) {
-  const standing = ({state, deactivated, drain}) => [state, deactivated, drain !== undefined].join();
+  const standing = ({state, deactivated, drain}) => [state, deactivated, drain?.state].join();
   return standing((await get(path("agent", {id: shown.id}))).agent) === standing(shown);
 }
 
@@ -26,7 +26,7 @@ function drain(agent) {
       title: `Drain ${exact(agent.id)}?`,
       paragraphs: ["No new tasks are scheduled on it, and its running tasks are stopped."],
       fields: [
-        ["minutes", "Maximum grace period in minutes (empty: each task's own)", {type: "number", min: 0, max: 1e7, step: "any"}],
+        ["minutes", "Longest drain time in minutes (empty: each task's own)", {type: "number", min: 0, max: 1e7, step: "any"}],
         ["markGone", "Mark it gone once it is drained", {type: "checkbox"}],
       ],
       confirmLabel: "Drain agent",
@@ -50,7 +50,7 @@ function reactivate(agent) {
     name: "Reactivate…",
     dialog: {
       title: `Reactivate ${exact(agent.id)}?`,
-      paragraphs: ["Tasks can be scheduled on it again." + (agent.drain ? " Draining is cancelled." : "")],
+      paragraphs: ["Tasks can be scheduled on it again."],
       confirmLabel: "Reactivate agent",
     },
     request: () => post(agent, "reactivate"),

@@ -3,7 +3,8 @@ import {element} from "./element.js";
 import {path, tryGet} from "./http.js";
 import {link} from "./router.js";
 import {named, orError, properties, section, table, timestamp} from "./components.js";
-import {duration, number, pairs, rounded} from "./format.js";
+import {amounts, duration, number, pairs} from "./format.js";
+import {withPort} from "./hosts.js";
 import {exact} from "./text.js";
 import {agentState, attribute} from "./agents.js";
 import {actionBar} from "./actions.js";
@@ -20,7 +21,7 @@ export async function agent({id}, {master, refresh}) {
     title: `Agent ${exact(id)}`,
     content: [
       orError(record, ({agent}) => [
-        actionBar(master, agent.state === "GONE" ? [] : [...actionsFor(agent), scheduleMaintenance({hostname: agent.hostname})], refresh),
+        actionBar(master, agent.state === "GONE" ? [] : [...actionsFor(agent), ...machineActions(agent, machines)], refresh),
         details(agent),
         section("Machine", orError(machines, response => machineStatus(agent.hostname, response))),
         section("Reservations", orError(reserved, ({reservations}) => table("reservations", ["Role", "Resources", "Labels"],
@@ -29,7 +30,7 @@ export async function agent({id}, {master, refresh}) {
       section("Agent history", orError(history, history => [
         history.position > 0 && element("p", null, `These are the latest ${history.entries.length}. `,
           element("a", {href: link("history", undefined, {kind: "agent", id})}, `All ${number(history.matching)} entries`)),
-        entries(history),
+        entries(history, id),
       ])),
       record instanceof Error ? null : element("details", null, element("summary", null, "Raw record"),
         element("pre", null, JSON.stringify(record.agent, null, 2))),
@@ -37,19 +38,24 @@ export async function agent({id}, {master, refresh}) {
   };
 }
 
+/** A machine can be in one schedule only. */
+function machineActions({hostname}, {draining = [], down = []}) {
+  return draining.length + down.length === 0 ? [scheduleMaintenance({hostname})] : [];
+}
+
 function details(agent) {
   return properties([
     ["State", element("span", null, agentState(agent), agent.since && [", since ", timestamp(agent.since)])],
     ["Scheduling", agent.drain ? drain(agent.drain) : agent.deactivated ? "deactivated" : undefined],
-    ["Address", `${exact(agent.hostname)}:${agent.port}`],
+    ["Address", withPort(exact(agent.hostname), agent.port)],
     ["Attributes", pairs(agent.attributes).length === 0 ? "none" : pairs(agent.attributes).map(([name, value]) => attribute(name, value))],
     ["Resources", amounts(agent.resources) || "none"],
   ]);
 }
 
 function drain({state, maxGracePeriod, markGone}) {
-  return (state === "DRAINED" ? "drained" : "draining")
-    + (maxGracePeriod ? `; maximum grace period ${duration(maxGracePeriod)}` : "")
+  return (state === "DRAINED" ? "drained" : "draining, and cannot be reactivated until it is drained")
+    + (maxGracePeriod ? `; drain time at most ${duration(maxGracePeriod)}` : "")
     + (markGone ? "; will be marked gone" : "");
 }
 
@@ -63,5 +69,4 @@ function machineStatus(hostname, {draining, down}) {
   ];
 }
 
-const amounts = resources => pairs(resources).map(([name, amount]) => `${rounded(amount)} ${name}`).join(", ");
 const texts = labels => pairs(labels).map(([name, value]) => `${name}=${value}`).join(", ");

@@ -3,8 +3,8 @@ import {element} from "./element.js";
 import {get, path} from "./http.js";
 import {link} from "./router.js";
 import {idPage, idPager, named, table} from "./components.js";
-import {field, filterForm, searchField} from "./filters.js";
-import {pairs, rounded} from "./format.js";
+import {choiceField, filterForm, searchField} from "./filters.js";
+import {amounts, pairs} from "./format.js";
 import {exact} from "./text.js";
 
 const PAGE_SIZE = 50;
@@ -25,7 +25,7 @@ export async function agents({parameters}) {
         agentState(agent),
         named(agent.hostname, link("agents", undefined, {machine: agent.hostname})),
         pairs(agent.attributes).map(([name, value]) => attribute(name, value)),
-        pairs(agent.resources).map(([name, amount]) => `${rounded(amount)} ${name}`).join(", "),
+        amounts(agent.resources),
       ])),
     ],
   };
@@ -48,8 +48,7 @@ function form(filters) {
   const typed = (name, label, hint) => searchField(name, label, hint, filters[name]);
   return filterForm(wanted => link("agents", undefined, wanted),
     typed("search", "Search", "agent ID or host name"),
-    field("State", element("select", {name: "state"}, element("option", {value: ""}, "any"),
-      STATES.map(state => element("option", {value: state, selected: state === filters.state}, state.replaceAll("_", " "))))),
+    choiceField("state", "State", STATES.map(state => [state, state.replaceAll("_", " ")]), filters.state.toLowerCase()),
     typed("attribute", "Attribute", "rack=r1, or rack"),
     typed("machine", "Machine", "exact host name"));
 }

@@ -29,7 +29,7 @@ export function scheduleMaintenance(defaults) {
     success: async ({schedule: {windows: [{machines: [id], unavailability}]}}) => {
       const done = `${machine(id)} is scheduled for maintenance from ${time(unavailability.start)}.`;
       const {agents} = await tryGet(path("maintenance/status", {machine: id.hostname, agents: true}));
-      return agents?.[keyOf(id)]?.all === 0 ? [`${done} ${CHECK_THE_NAME}`, "warn"] : [done];
+      return agents?.[keyOf(id)]?.all === 0 ? withOthers(id, `${done} ${CHECK_THE_NAME}`, "warn") : withOthers(id, done);
     },
   };
 }
@@ -66,10 +66,10 @@ export function bringUp(shown) {
   const {id} = shown;
   return {
     name: "Bring up…",
-    dialog: {title: `Bring ${machine(id)} up?`, paragraphs: ["Maintenance ends, and agents can register on it again."], confirmLabel: "Bring machine up"},
+    dialog: {title: `Bring ${machine(id)} up?`, paragraphs: ["Its maintenance ends. Agents can register on it again, unless it is also down under another name."], confirmLabel: "Bring machine up"},
     isCurrent: () => isCurrent(shown),
     request: () => ["POST", "machine/up", {machines: [id]}],
-    success: `${machine(id)} is up.`,
+    success: () => withOthers(id, `${machine(id)} is up.`, undefined, `The maintenance of ${machine(id)} has ended.`),
   };
 }
 
@@ -84,8 +84,24 @@ export function cancelMaintenance(shown) {
     },
     isCurrent: () => isCurrent(shown),
     request: () => ["POST", "machine/cancel", {machines: [id]}],
-    success: `The maintenance of ${machine(id)} is cancelled.`,
+    success: () => withOthers(id, `The maintenance of ${machine(id)} is cancelled.`),
   };
+}
+
+/**
+ * A result that also names the other entries for this machine, which may have its name, its address, or another spelling.
+ *
+ * @param partly what has been done, if there are such entries
+ */
+async function withOthers(id, done, tone, partly = done) {
+  const found = await Promise.all([id.hostname, id.ip].filter(Boolean).map(name => tryGet(path("maintenance/status", {machine: name}))));
+  if (found.some(one => one instanceof Error)) return [`${partly} Whether another entry holds the machine is unknown.`, "warn"];
+  const others = mode => [...new Set(found.flatMap(one => one[mode]).filter(one => keyOf(one.id) !== keyOf(id)).map(one => machine(one.id)))];
+  const held = [
+    ...others("down").map(name => `The machine is still down as ${name}, so its agents cannot register.`),
+    ...others("draining").map(name => `The machine is also scheduled as ${name}.`),
+  ];
+  return held.length === 0 ? [done, tone] : [[partly, ...held].join(" "), "warn"];
 }
 
 /** Whether the machine still has this mode and this time, and no more registered agents. */

@@ -5,6 +5,7 @@ import {link} from "./router.js";
 import {named, section, table, timestamp} from "./components.js";
 import {filterForm, searchField} from "./filters.js";
 import {duration, number} from "./format.js";
+import {hostsOf} from "./hosts.js";
 import {time} from "./time.js";
 import {actionBar, buttons} from "./actions.js";
 import {bringUp, cancelMaintenance, keyOf, scheduleMaintenance, takeDown} from "./maintenance-actions.js";
@@ -21,7 +22,7 @@ export async function maintenance({parameters: {search = ""}}, {master, refresh}
     named(schedule),
   ];
   const list = (all, more, moreCells) => {
-    const found = all.filter(one => keyOf(one.id).includes(search.toLowerCase()));
+    const found = all.filter(one => isFound(keyOf(one.id), search));
     return [
       found.length > MAX_ROWS && element("p", {class: "soft"}, `These are the first ${MAX_ROWS} of ${number(found.length)}. Search for the others.`),
       table("machines", ["Machine", "Window begins", "Duration", "Schedule", ...more], found.slice(0, MAX_ROWS).map(one => [...cells(one), ...moreCells(one)])),
@@ -39,6 +40,13 @@ export async function maintenance({parameters: {search = ""}}, {master, refresh}
       section("Down", list(down, ["Actions"], one => [buttons(master, [bringUp(one)], refresh)])),
     ],
   };
+}
+
+/** Takes a part of the ID, or the machine as it is shown, or an address in any spelling. */
+function isFound(id, search) {
+  const wanted = search.replace(/ at (?=\S+$)/, "@");
+  return id.toLowerCase().includes(wanted.toLowerCase())
+    || hostsOf(wanted).every(part => hostsOf(id).some(host => host.includes(part)));
 }
 
 /** Shows a window in the browser's zone. Entries of releases before 2.0 have a schedule as their subject, and only counts. */

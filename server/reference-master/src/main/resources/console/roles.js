@@ -1,7 +1,7 @@
 /** The quotas and weights of roles. */
 import {tryGet} from "./http.js";
 import {named, orError, section, table} from "./components.js";
-import {pairs, rounded} from "./format.js";
+import {amounts, given} from "./format.js";
 
 export async function roles() {
   const [quota, weights] = await Promise.all(["quota", "weights"].map(tryGet));
@@ -9,11 +9,9 @@ export async function roles() {
     title: "Quota and weights",
     content: [
       section("Quota", orError(quota, ({quotas}) => table("quotas", ["Role", "Guarantee", "Limit"],
-        quotas.map(one => [one.role, named(one.role), amounts(one.guarantees), amounts(one.limits)])))),
+        quotas.map(one => [one.role, named(one.role), amounts(one.guarantees) || "–", amounts(one.limits) || "–"])))),
       section("Weights", orError(weights, ({weights}) => table("weights", ["Role", "Weight"],
-        weights.map(one => [one.role, named(one.role), rounded(one.weight)])))),
+        weights.map(one => [one.role, named(one.role), given(one.weight)])))),
     ],
   };
 }
-
-const amounts = resources => pairs(resources).map(([name, amount]) => `${rounded(amount)} ${name}`).join(", ") || "–";

@@ -30,7 +30,7 @@ export function buttons(master, actions, refresh) {
 /** Why this master would refuse the user's actions. */
 function disabledReason(master) {
   if (!master.leads) {
-    return master.leader === undefined ? "Changes are unavailable: there is no leader."
+    return master.leader === undefined ? `Changes are unavailable: ${master.noLeader}.`
       : element("span", null, "Make changes on the leader: ", leaderLink(master));
   }
   if (master.mayChange) return null;

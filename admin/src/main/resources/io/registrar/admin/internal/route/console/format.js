@@ -24,6 +24,16 @@ export function rounded(value) {
   return number(value, value >= 100 ? 0 : value >= 10 ? 1 : 2);
 }
 
+/** A number that somebody has given, with all of its digits. */
+export function given(value) {
+  return value.toLocaleString("en", {maximumSignificantDigits: 21});
+}
+
+/** Resources by name, such as "127.5 cpus, 1,024 mem". */
+export function amounts(resources) {
+  return pairs(resources).map(([name, amount]) => `${given(amount)} ${name}`).join(", ");
+}
+
 export function bytes(value) {
   return value >= 1e9 ? `${rounded(value / 1e9)} GB` : value >= 1e6 ? `${rounded(value / 1e6)} MB` : `${rounded(value / 1e3)} kB`;
 }

@@ -6,6 +6,8 @@ import {ZONE} from "./time.js";
 import {currentRoute, link, linkOn} from "./router.js";
 
 const byId = id => document.getElementById(id);
+let host = location.host;
+let isUnconfirmed = false; // as the last read of the records has said
 
 /** Marks the current page in the navigation. */
 export function showPages(pages) {
@@ -14,43 +16,59 @@ export function showPages(pages) {
     element("a", {href: link(name), "aria-current": name === page && "page"}, title)));
 }
 
+/** The tab's title has the state too, because an operator keeps a tab for each master. */
+function showState(state, tone, ...more) {
+  patch(byId("master"), [element("span", {class: `state ${tone}`}, state), element("span", null, host), more]);
+  document.title = `${state} · ${host} · Registrar`;
+}
+
 /** Shows this master's reported role. */
 export function showMaster(master) {
-  const host = master.hostname || location.host;
-  const tone = master.leads ? "good" : "warn";
-  patch(byId("master"), [
-    element("span", {class: `state ${tone}`}, master.leads ? "leader" : "standby"),
-    element("span", null, host),
+  host = master.hostname || location.host;
+  const state = !master.leads ? "standby" : isUnconfirmed ? "unconfirmed leader" : "leader";
+  showState(state, state === "leader" ? "good" : "warn",
     element("span", {class: "soft"}, `${location.host}, ${master.storage}${master.registry === "registry" ? "" : ` (${master.registry})`}`),
     element("span", {class: "soft"}, `times in ${ZONE}`),
-    user(master),
-  ]);
-  document.title = `${master.leads ? "leader" : "standby"} · ${host} · Registrar`;
+    user(master));
 }
 
 /**
- * Shows why this master is not in order, the age of a standby's copy, and the leader's address.
+ * Shows why this master is not in order, the age of its records, and the leader's address.
  *
  * @param summary the counts of records, or the RequestError
  */
-export function showNotices(master, summary, {trouble, neverLeads}) {
+export function showNotices(master, summary, {trouble, neverLeads, storage}) {
+  isUnconfirmed = master.leads && summary.ageMillis !== undefined;
+  showMaster(master);
   patch(byId("notice"), [
     trouble && element("p", {class: "bad"}, `This master is not in order: ${trouble}.`),
-    !master.leads && element("p", {class: "warn"}, `This master is a standby${neverLeads ? " that never leads" : ""}. `, copy(summary), leader(master)),
+    isUnconfirmed && element("p", {class: "warn"}, `This master cannot confirm that it still leads. Showing its records, ${age(summary)}.`),
+    !master.leads && element("p", {class: "warn"}, `This master is a standby${neverLeads ? " that never leads" : ""}. `, copy(summary, storage), leader(master)),
   ].filter(Boolean));
 }
 
 /** Marks the page as stale. Screen readers announce the failure once, and never its age. */
 export function showUnreachable(error, since) {
-  patch(byId("master"), element("span", {class: "state bad"}, "unreachable"));
+  showState("unreachable", "bad");
   patch(byId("notice"), element("p", {class: "bad"},
     `${sentence(error.message)} `,
     since && `Last updated ${elapsed((Date.now() - since) / 1000)} ago.`));
 }
 
-function copy(summary) {
-  return summary instanceof Error ? "It has no copy of the records. "
-    : `Showing a cached copy, ${number(summary.ageMillis / 1000, 1)} s old. `;
+/** Says that the master does not let this user in, and gives the page to show. */
+export function showDenied(error) {
+  const state = error.status === 401 ? "logged out" : "not allowed";
+  showState(state, "bad");
+  patch(byId("notice"), []);
+  return {title: sentence(state).slice(0, -1), content: element("p", null, `${sentence(error.message)} `, loginLink())};
+}
+
+const age = summary => `${number(summary.ageMillis / 1000, 1)} s old`;
+
+/** A read that has failed does not show that there is no copy. Only the status does. */
+function copy(summary, storage) {
+  if (summary.ageMillis !== undefined) return `Showing a cached copy, ${age(summary)}. `;
+  return storage !== undefined && storage.version === undefined ? "It has no copy of the records. " : "The age of its copy is unknown. ";
 }
 
 function leader(master) {

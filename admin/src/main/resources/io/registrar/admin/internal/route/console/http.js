@@ -7,6 +7,9 @@ const WRITE_TIMEOUT_MILLIS = 60_000;
 /** Omits any credentials in the URL that the page was opened with. */
 const BASE_URL = location.origin + location.pathname;
 
+/** Has the master answer from its copy without a long wait, and keeps the browser from asking for a password. */
+const CONSOLE = {"X-Requested-With": "registrar-console"};
+
 /** A failed request with a readable message; the status is 0 if there was no response. */
 export class RequestError extends Error {
   constructor(message, status) {
@@ -17,6 +20,11 @@ export class RequestError extends Error {
   /** Whether only the leader can answer. */
   get isLeaderOnly() {
     return this.status === 307;
+  }
+
+  /** Whether the master does not let this user in: the login is unknown, lacks the role, or was tried too often. */
+  get isDenied() {
+    return [401, 403, 429].includes(this.status);
   }
 
   /** Whether a change may have been made all the same. With 503, a master says that it has made none. */
@@ -60,7 +68,7 @@ async function send(method, resource, body) {
     response = await fetch(new URL(resource, BASE_URL), {
       method,
       body: body === undefined ? undefined : JSON.stringify(body),
-      headers: body === undefined ? {} : {"Content-Type": "application/json"},
+      headers: {...CONSOLE, ...(body === undefined ? {} : {"Content-Type": "application/json"})},
       cache: "no-store",
       redirect: "manual",
       signal: AbortSignal.timeout(method === "GET" ? READ_TIMEOUT_MILLIS : WRITE_TIMEOUT_MILLIS),

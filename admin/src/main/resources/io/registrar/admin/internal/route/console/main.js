@@ -5,7 +5,8 @@ import {currentRoute} from "./router.js";
 import {events, get, RequestError, tryGet} from "./http.js";
 import {showResult} from "./actions.js";
 import {sentence} from "./format.js";
-import {showMaster, showNotices, showPages, showUnreachable} from "./header.js";
+import {showDenied, showMaster, showNotices, showPages, showUnreachable} from "./header.js";
+import {arrive, drawn} from "./navigation.js";
 import {overview} from "./overview.js";
 import {ownPages} from "./pages.js";
 import {records} from "./records.js";
@@ -29,6 +30,8 @@ let updatedAt;
 let stream;
 let refreshedAt; // undefined during a refresh
 let isOutdated = false;
+let isLeft = true; // whether the address is of another page than the one that is drawn
+let isLoggedOut = false; // each further try would count as a wrong password
 
 /** Each page maps the location and the shared context to a title and content. */
 function page(route) {
@@ -52,7 +55,7 @@ async function load(route, shared) {
 /** Sets the time of the next refresh, which is early if records have changed. */
 function schedule() {
   clearTimeout(timer);
-  if (document.hidden || refreshedAt === undefined) return;
+  if (document.hidden || isLoggedOut || refreshedAt === undefined) return;
   timer = setTimeout(refresh, refreshedAt + (isOutdated ? LEAST_PAUSE_MILLIS : REFRESH_MILLIS) - performance.now());
 }
 
@@ -64,6 +67,7 @@ function listen() {
     isOutdated = true;
     schedule();
   });
+  stream.onerror = event => event.target.close(); // its own retry could make the browser ask for a password
 }
 
 /** A browser has few connections to each host, so a hidden page gives up its own. */
@@ -77,7 +81,7 @@ async function refresh() {
   clearTimeout(timer);
   const thisRefresh = ++latestRefresh;
   refreshedAt = undefined;
-  isOutdated = false;
+  isOutdated = isLoggedOut = false;
   const route = currentRoute();
   try {
     const pending = Promise.all(["records", "status"].map(tryGet)); // may be slow on a standby
@@ -89,12 +93,11 @@ async function refresh() {
     if (thisRefresh !== latestRefresh) return;
     updatedAt = Date.now();
     showNotices(master, summary, status);
-    patch(main, [element("h1", null, shown.title), shown.content]);
-    main.dataset.shows = location.hash; // signals that the page has rendered
+    draw(shown);
     listen();
   } catch (error) {
     if (thisRefresh !== latestRefresh) return;
-    showUnreachable(error, updatedAt);
+    showFailure(error);
     if (!(error instanceof RequestError)) throw error;
   } finally {
     if (thisRefresh === latestRefresh) {
@@ -104,20 +107,38 @@ async function refresh() {
   }
 }
 
-/** Scrolls to the top for a new page, but not when only parameters change. */
-let shownPage = currentRoute().page + currentRoute().id;
+function draw({title, content}) {
+  patch(main, [element("h1", null, title), content]);
+  main.dataset.shows = location.hash; // signals that the page has rendered
+  isLeft = false;
+  drawn();
+}
 
-addEventListener("hashchange", async () => {
-  const next = currentRoute().page + currentRoute().id;
-  const isAnother = next !== shownPage;
-  shownPage = next;
-  showPages(PAGES);
-  if (isAnother) showResult("");
-  await refresh();
-  if (isAnother) {
-    scrollTo(0, 0);
-    main.focus({preventScroll: true});
+/** What was read stays as long as the user may see it, but nothing can be done. */
+function showFailure(error) {
+  if (error.isDenied) {
+    isLoggedOut = error.status !== 429;
+    stream?.close();
+    document.querySelector("dialog")?.close();
+    showResult("");
+    draw(showDenied(error));
+    return;
   }
+  if (isLeft) {
+    updatedAt = undefined;
+    draw({title: "Cannot load this page"});
+  }
+  showUnreachable(error, updatedAt);
+  main.querySelectorAll("button").forEach(button => button.disabled = true);
+}
+
+addEventListener("hashchange", () => {
+  if (arrive()) {
+    isLeft = true;
+    showResult("");
+  }
+  showPages(PAGES);
+  refresh();
 });
 document.addEventListener("visibilitychange", () => document.hidden ? pause() : refresh());
 document.getElementById("skip").onclick = event => {

@@ -20,7 +20,7 @@ export async function members(route, {master, status}) {
 export function membership(master, status) {
   if (status instanceof Error) return orError(status);
   if (status.members !== undefined) {
-    return [list(status), !master.leads && element("p", {class: "soft"}, "This is a standby's view; the leader's may be newer.")];
+    return [list(status), master.leader !== undefined && element("p", {class: "soft"}, "This is a standby's view; the leader's may be newer.")];
   }
   return element("p", null, status.state === "starting" ? "The storage is not open yet."
     : `The ${master.storage} storage has no member list, so a missing standby does not show here.`);

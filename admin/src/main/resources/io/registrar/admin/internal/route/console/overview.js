@@ -22,7 +22,7 @@ export async function overview(route, {master, summary, status}) {
       status.overdue?.length > 0 ? section("Overdue records", overdue(status.overdue)) : null,
       section("Last hour", orError(hour, plots)),
       section("Cluster members", membership(master, status)),
-      status instanceof Error ? null : section("This master", masterStatus(status)),
+      status instanceof Error ? null : section("This master", masterStatus(status, summary.ageMillis)),
       section("Registry", orError(summary, summary => totals(summary, own, metrics))),
       section("Recent changes", orError(history, entries),
         element("p", null, element("a", {href: link("history")}, "Full history"))),

@@ -7,8 +7,8 @@ import {flatten} from "./element.js";
 
 const LISTENERS = ["onclick", "onsubmit", "oninput", "onchange"];
 
-/** The user controls whether an element is expanded. */
-const USER_CONTROLLED = new Set(["open"]);
+/** The user controls whether an element is expanded, and what a field holds. To reset a form, give it another key. */
+const USER_CONTROLLED = new Set(["open", "value", "selected"]);
 
 /** Patches an element's children to match these. */
 export function patch(parent, children) {
@@ -66,7 +66,5 @@ function patchNode(current, wanted) {
     if (current.getAttribute(name) !== value && !USER_CONTROLLED.has(name)) current.setAttribute(name, value);
   }
   LISTENERS.forEach(name => current[name] = wanted[name]);
-  const typed = wanted.value; // a select loses its value with its children
   patchChildren(current, wanted);
-  if (current.matches("input, select") && current !== document.activeElement) current.value = typed;
 }

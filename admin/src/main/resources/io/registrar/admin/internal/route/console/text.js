@@ -10,8 +10,13 @@ export function harmless(text) {
  * characters stays.
  */
 export function exact(name) {
-  return name.replace(/(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}␣]/gu, escaped)
+  return name.replace(/(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}␣]|\\(?=u[0-9a-f]{4})/gu, escaped)
     .replace(/^ +| +$| {2,}/g, spaces => "␣".repeat(spaces.length));
+}
+
+/** The name that exact has shown as this text. */
+export function fromExact(text) {
+  return text.replaceAll("␣", " ").replace(/\\u([0-9a-f]{4})/g, (all, unit) => String.fromCharCode(parseInt(unit, 16)));
 }
 
 function escaped(character) {
