@@ -70,12 +70,15 @@ class ConsoleMaintenanceTest extends ConsoleFixture {
   void twoSchedulesFromOneDrawingOfThePageBothStay() {
     open("maintenance", "No machines");
     browser.delay(Duration.ofMillis(200));
-    browser.block("*/master"); // so that the page is not drawn again
+    browser.run( // so that the page is not drawn again
+        """
+        window.ask = fetch;
+        window.fetch = (url, how) => url.pathname === "/master" ? new Promise(() => {}) : ask(url, how);
+        """);
     for (String host : List.of("r1", "r2")) {
       enter(host, "2137-01-05T09:00", "");
       browser.awaitText(host + " is scheduled");
     }
-    browser.block();
     assertThat(scheduled("hostname")).containsExactly("r1", "r2");
   }
 

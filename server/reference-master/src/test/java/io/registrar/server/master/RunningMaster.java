@@ -90,6 +90,10 @@ final class RunningMaster implements AutoCloseable {
     return this;
   }
 
+  boolean leads() {
+    return served.registrar().isPresent();
+  }
+
   CompletableFuture<ExitReason> ended() {
     return master.ended();
   }
