@@ -46,6 +46,17 @@ class StatusVerbTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"'', unknown", "\'\'\'version\'\':1', none yet"})
+  void theLastBackupIsUnknownWithoutTheRecords(String storage, String said) throws Exception {
+    String self = masters.start(standby);
+    standby.to(
+        "GET /status",
+        "{'state':'standby','storage':{" + storage + "},'backup':{'intervalSeconds':60}}");
+    masters.run(new StatusVerb(), "--master=" + self);
+    assertThat(masters.printed()).contains("last backup: " + said);
+  }
+
+  @ParameterizedTest
   @CsvSource({"voter, true", "voter learner, true", "learner, false", "voter voter, false"})
   void twoVotersGetANoteThatLeavesTheExitStatus(String others, boolean noted) throws Exception {
     String self = masters.start(leader);
