@@ -6,6 +6,7 @@ import io.registrar.internal.elector.named.CallMessage.Status;
 import io.registrar.internal.elector.named.CallMessage.Verb;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The caller's half of one call. A run whose answer is lost is never repeated. It is settled, and
@@ -81,10 +82,17 @@ final class Attempts {
   private Reply settle(Reply lost) throws InterruptedException {
     counts.settles.incrementAndGet();
     String why = lost.text();
+    Optional<Reply> stuck = Optional.empty();
     while (goesOn()) {
       Reply reply = send(Verb.SETTLE, Request.NONE);
       if (reply.version() > 0) {
-        return reply.status() == Status.NO_SLOT ? Reply.of(Status.IN_DOUBT, reply.text()) : reply;
+        return switch (reply.status()) {
+          case NO_SLOT -> Reply.of(Status.IN_DOUBT, reply.text());
+          case NOT_DONE -> stuck.orElse(reply);
+          default -> reply;
+        };
+      } else if (reply.status() == Status.THREW) { // the run has held up a leader to its limit
+        stuck = Optional.of(reply);
       }
       why = deadline.hasPassed() ? why : reply.text();
       Thread.sleep(PAUSE_MILLIS);

@@ -6,6 +6,7 @@ import io.registrar.OutcomeUnknownException;
 import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
+import io.registrar.RegistrarEndedException;
 import io.registrar.RegistrarException;
 import io.registrar.RegistryEdit;
 import io.registrar.internal.base.message.Causes;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -31,15 +33,27 @@ import org.slf4j.LoggerFactory;
  * that changes nothing leaves the slot alone: it is sent once, so it cannot come again.
  *
  * @param migration the number of this program's latest
+ * @param running the call whose operation the writer is performing
  */
 public record CallServer(
-    LeaderElector elector, Map<String, Definition<?, ?>> operations, int migration) {
+    LeaderElector elector,
+    Map<String, Definition<?, ?>> operations,
+    int migration,
+    AtomicReference<@Nullable CallMessage> running) {
   static final Duration SLOT_KEPT = Duration.ofHours(1);
 
   /** No other receipt's id begins so. */
   private static final String PREFIX = "slot-";
 
   private static final Reply LOST = Reply.of(Status.NOT_DONE, "the request was lost");
+
+  private static final Reply STUCK =
+      Reply.of(Status.THREW, "it has not returned within the leader's operation limit");
+
+  public CallServer(
+      LeaderElector elector, Map<String, Definition<?, ?>> operations, int migration) {
+    this(elector, operations, migration, new AtomicReference<>());
+  }
 
   /** Does not block, and never fails. */
   public CompletableFuture<Reply> serve(CallMessage call) {
@@ -66,7 +80,18 @@ public record CallServer(
     } catch (RuntimeException | LinkageError e) { // its message may quote the input
       return now(Status.DECLINED, "the leader cannot read it: " + DecodingFailure.causeOf(e));
     }
-    return leads.apply(operation, principal).handle(CallServer::reply);
+    return leads
+        .apply(operation, principal)
+        .handle((outcome, failure) -> isStuck(call, failure) ? STUCK : reply(outcome, failure));
+  }
+
+  /** A term that ends in the middle of a run has given it up. It must not end the next term too. */
+  private boolean isStuck(CallMessage call, @Nullable Throwable failure) {
+    CallMessage run = running.get();
+    return failure instanceof RegistrarEndedException
+        && run != null
+        && run.slot().equals(call.slot())
+        && run.number() == call.number();
   }
 
   private static final class Declined extends Exception {
@@ -128,7 +153,7 @@ public record CallServer(
       throw new Declined("the input has a field or a constant that the leader's program lacks");
     }
     return edit -> {
-      String result = named.results().write("the result", perform(named, input, edit));
+      String result = named.results().write("the result", perform(call, named, input, edit));
       if (!draft(edit).isChanged()) {
         return Reply.of(Status.UNCHANGED, result);
       }
@@ -137,8 +162,9 @@ public record CallServer(
     };
   }
 
-  private static <I, R> R perform(Definition<I, R> named, I input, RegistryEdit edit)
+  private <I, R> R perform(CallMessage call, Definition<I, R> named, I input, RegistryEdit edit)
       throws Refusal {
+    running.set(call);
     try {
       return Objects.requireNonNull(
           named.body().apply(input).perform(edit),
@@ -146,6 +172,8 @@ public record CallServer(
     } catch (AssertionError | LinkageError | StackOverflowError e) {
       // The call must not go on to end one leader after another.
       throw new IllegalStateException(e);
+    } finally {
+      running.compareAndSet(call, null);
     }
   }
 

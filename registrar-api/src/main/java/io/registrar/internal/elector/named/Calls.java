@@ -143,7 +143,8 @@ public final class Calls {
                   .orElse(Refusal.Cause.INVALID), // that of a later release
               text.substring(text.indexOf(':') + 1));
       case THREW ->
-          throw new IllegalStateException(of(operation, "threw, and changed nothing: " + text));
+          throw new IllegalStateException(
+              of(operation, "has failed, and changed nothing: " + text));
       case IN_DOUBT ->
           throw new OutcomeUnknownException(of(operation, "may have taken effect: " + text), null);
       case DECLINED, NOT_DONE, NO_SLOT ->

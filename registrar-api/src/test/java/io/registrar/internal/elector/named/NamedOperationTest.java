@@ -21,6 +21,7 @@ import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RequestKey;
 import io.registrar.internal.elector.named.Instances.Counter;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
@@ -35,10 +36,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a program sees of named operations while nothing is lost. */
 class NamedOperationTest {
@@ -189,6 +195,36 @@ class NamedOperationTest {
     }
     assertThat(count(leader, "a")).isZero();
     assertThat(leader.registrar()).containsSame(term);
+  }
+
+  /** With little patience, the caller is settling its run by the time that the leader gives up. */
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(longs = {60_000, 700})
+  void anOperationThatHangsEndsOnlyOneTerm(long patienceMillis) throws Exception {
+    AtomicInteger runs = new AtomicInteger();
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    var hanging =
+        NamedOperation.of(
+            "hang",
+            String.class,
+            Boolean.class,
+            any -> edit -> runs.incrementAndGet() > 1 || released.join());
+    UnaryOperator<ElectorBuilder> limited =
+        builder ->
+            builder.operations(hanging).options(it -> it.operationLimit(Duration.ofSeconds(3)));
+    instances.start(limited);
+    LeaderElector standby = instances.start(limited);
+    Instances.calls(standby).link.firstPatience = Duration.ofMillis(patienceMillis);
+
+    try {
+      assertThatThrownBy(() -> standby.applyAndWait(hanging, "", LONG))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("operation limit");
+      assertThat(runs).hasValue(1);
+    } finally {
+      released.complete(true);
+    }
   }
 
   @Test
