@@ -13,6 +13,7 @@ import io.registrar.Registrar;
 import io.registrar.internal.registrar.edit.Verbatim;
 import io.registrar.internal.registrar.request.Receipt;
 import io.registrar.memory.SharedMemory;
+import io.registrar.record.Digest;
 import io.registrar.record.RecordType;
 import io.registrar.record.SetAside;
 import io.registrar.spi.RecordKey;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +104,39 @@ class ExpiringRecordsTest {
     assertThat(answer.path("warning").asText()).contains(setAsideIds(master).get(0));
     assertThat(ask(master, "POST", "/take-back" + KEY, "").get("changes").asBoolean()).isTrue();
     assertThat(setAsideValues(master)).hasSize(1);
+  }
+
+  @Test
+  void putBackNeitherStoresNorRemovesATimerThatIsDue() throws Exception {
+    EmbeddedMaster master =
+        lead(
+            PLAIN.dueAt(
+                job -> Optional.of(Instant.parse(job.done())),
+                job ->
+                    edit -> {
+                      throw new Refusal(Refusal.Cause.CONFLICT, "not yet");
+                    }));
+    RecordKey key = new RecordKey("job", "j");
+    registrar(master)
+        .applyAndWait(
+            edit -> {
+              edit.put(PLAIN, new Job("j", "2020-01-01T00:00:00Z"));
+              return true;
+            })
+        .result();
+    byte[] present = registrar(master).registry().records().bytes(key).orElseThrow();
+    byte[] gone = PLAIN.codec().encode(new Job("k", "2020-01-01T00:00:00Z"), null);
+    String body =
+        """
+        {"kind":"job","migration":0,"records":[{"id":"j","replaces":"%s"},{"id":"k","base64":"%s"}]}"""
+            .formatted(Digest.of(key, present).hex(), Base64.getEncoder().encodeToString(gone));
+
+    JsonNode skipped =
+        new ObjectMapper().readTree(master.send("POST", "/put-back", body).body()).path("skipped");
+
+    assertThat(skipped.path("j").asText()).contains("an undo could not", "timer");
+    assertThat(skipped.path("k").asText()).contains("it may have fired");
+    assertThat(registrar(master).registry().all(PLAIN).map(Job::id)).containsExactly("j");
   }
 
   @Test

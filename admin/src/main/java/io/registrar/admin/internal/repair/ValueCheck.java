@@ -24,6 +24,7 @@ import java.util.Optional;
 record ValueCheck(
     RecordKey key, Optional<RecordType<?>> type, Clock clock, boolean isUnconvertible) {
   static final String PAST_RETENTION = "it is past its retention";
+  private static final String DUE = "it is a timer whose time has come, and it may have fired";
 
   /** Why a recovery would fail on these bytes; empty if it would not. */
   Optional<String> fault(byte[] value) {
@@ -103,8 +104,8 @@ record ValueCheck(
                       .apply(decoded)
                       .filter(
                           at ->
-                              Duration.between(at, clock.instant()).compareTo(it.retention()) >= 0))
-          .map(any -> PAST_RETENTION);
+                              Duration.between(at, clock.instant()).compareTo(it.retention()) >= 0)
+                      .map(at -> it.retention().isZero() ? DUE : PAST_RETENTION));
     } catch (RuntimeException e) {
       return Optional.of(
           "the leader cannot read or write its value (" + DecodingFailure.causeOf(e) + ")");
