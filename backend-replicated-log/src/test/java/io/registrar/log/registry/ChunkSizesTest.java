@@ -3,6 +3,7 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.consensus.step.ReplicaLimits;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -13,12 +14,26 @@ class ChunkSizesTest {
     ChunkSizes sizes = new ChunkSizes(committed::get);
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
 
+    sizes.took(Duration.ofMillis(5));
     committed.addAndGet(100_000);
     assertThat(sizes.getAsLong()).isEqualTo(800_000);
     committed.addAndGet(3_000_000);
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MAX_BYTES);
     committed.addAndGet(300);
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
+  }
+
+  @Test
+  void aChunkIsLargeOnlyWhileRoundsAreQuick() {
+    AtomicLong committed = new AtomicLong();
+    ChunkSizes sizes = new ChunkSizes(committed::get);
+    sizes.took(Duration.ofMillis(5));
+    committed.addAndGet(80_000);
+    assertThat(sizes.getAsLong()).isEqualTo(640_000);
+
+    sizes.took(Duration.ofMillis(2_500));
+    committed.addAndGet(80_000);
+    assertThat(sizes.getAsLong()).as("the link has turned thin").isEqualTo(160_000);
   }
 
   @Test
@@ -29,7 +44,7 @@ class ChunkSizesTest {
 
     committed.addAndGet(100_000);
     assertThat(sizes.shouldYield()).isTrue();
-    assertThat(sizes.getAsLong()).isEqualTo(800_000);
+    assertThat(sizes.getAsLong()).isEqualTo(200_000);
     assertThat(sizes.shouldYield()).as("the next commit may be in flight").isTrue();
 
     committed.addAndGet(3_000_000);
