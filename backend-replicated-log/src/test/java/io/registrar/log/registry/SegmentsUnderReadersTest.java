@@ -9,6 +9,8 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.log.internal.storage.SegmentSizes;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.node.Pace;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.MemberId;
 import io.registrar.record.RecordType;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Batch;
@@ -188,6 +190,41 @@ class SegmentsUnderReadersTest {
       awaitRecovery(first);
       assertThat(EnsembleTest.records(first.read(CALL))).hasSize(17);
     }
+  }
+
+  @Test
+  void aMemberThatTheMajorityNeedsKeepsItsVoteUntilAnotherIsBack() throws Exception {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
+      LogStorage first = ensemble.member(1);
+      StorageSession session = EnsembleTest.lead(first);
+      put(session, 16); // the next one makes a snapshot due
+      Deadline.after(CALL).await("it has written them", () -> hasWritten(ensemble.directory(1)));
+      Deadline.after(CALL).await("all vote", () -> ensemble.member(3).log().status().votes());
+      ensemble.close(3);
+      Deadline.after(CALL).await("the third is silent", () -> isSilent(first, 3));
+      spoil(firstSegment(ensemble.directory(1)), false);
+      EnsembleTest.put(session, "last", LARGE);
+
+      Deadline.after(CALL)
+          .await("it has met it", () -> first.warnings().toString().contains("is damaged"));
+      EnsembleTest.put(session, "later", "writes go on");
+      assertThat(first.gauges().get("log_recoveries")).isZero();
+
+      ensemble.open(3, 1, 2, 3);
+      Deadline.after(CALL).await("it gives up", () -> first.gauges().get("log_recoveries") == 1);
+      EnsembleTest.lead(ensemble.member(2));
+      awaitRecovery(first);
+      assertThat(EnsembleTest.records(first.read(CALL))).hasSize(18);
+    }
+  }
+
+  private static boolean isSilent(LogStorage at, int member) {
+    LogBase base = at.log().status().base().orElseThrow();
+    return at.log()
+        .peers()
+        .sinceHeard(base.ensemble(), base.membership().at(new MemberId(member)).orElseThrow())
+        .filter(since -> since.compareTo(at.log().peers().silence().plusSeconds(1)) <= 0)
+        .isEmpty();
   }
 
   private static boolean hasWritten(Path directory) {

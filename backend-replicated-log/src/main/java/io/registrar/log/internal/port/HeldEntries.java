@@ -12,8 +12,9 @@ public interface HeldEntries extends AutoCloseable {
   /**
    * The payloads of consecutive batches and chunks that the state machine was given. Blocks.
    *
-   * @throws IOException if they cannot be read. If they are damaged, a member with peers recovers
-   *     from those, and an only voter reports a {@linkplain LogMember#deletedFile lost file}.
+   * @throws IOException if they cannot be read. If they are damaged, a member recovers from its
+   *     peers if enough of them answer, and an only voter reports a {@linkplain
+   *     LogMember#deletedFile lost file}.
    */
   List<Bytes> payloads(long from, long through) throws IOException;
 

@@ -1,6 +1,8 @@
 package io.registrar.log.internal.runtime.loop;
 
 import io.registrar.internal.base.backend.EmptiedFile;
+import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.message.DeduplicatedWarning;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.port.HeldEntries;
@@ -9,11 +11,14 @@ import io.registrar.log.internal.storage.DamagedEntryException;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.storage.UnreadableEntryException;
 import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.Position;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,13 +33,16 @@ public final class EntryReads {
   private final ReplicaSetup setup;
   private final ReplicaDriver driver;
   private final Mailbox mailbox;
+  private final LastHeard lastHeard;
+  private final DeduplicatedWarning kept = new DeduplicatedWarning(LOG);
   private final ReadFailures failures = new ReadFailures();
   private volatile Optional<Path> damaged = Optional.empty();
 
-  EntryReads(ReplicaSetup setup, ReplicaDriver driver, Mailbox mailbox) {
+  EntryReads(ReplicaSetup setup, ReplicaDriver driver, Mailbox mailbox, LastHeard lastHeard) {
     this.setup = setup;
     this.driver = driver;
     this.mailbox = mailbox;
+    this.lastHeard = lastHeard;
   }
 
   public HeldEntries hold() {
@@ -133,9 +141,27 @@ public final class EntryReads {
       LOG.debug("a reader has asked for entries of a log that was set aside", found);
     } else if (LogMember.isOnlyVoter(status)) {
       keepRunning(found.file().get(), found);
+    } else if (status.votes() && !othersAreMajority(status.base().orElseThrow(), status.member())) {
+      kept.warn(
+          "this member keeps its damaged log, because the others that answer are no majority. Do"
+              + " not stop it; bring a missing member back, or let another master lead",
+          Causes.message(found));
     } else {
+      kept.reset();
       driver.damaged(found);
     }
+  }
+
+  /** If not, giving up this member's vote would stop all writes, and its own recovery too. */
+  private boolean othersAreMajority(LogBase base, Member self) {
+    Duration silence = setup.tick().multipliedBy(setup.config().timing().silence());
+    long answering =
+        base.membership().members().stream()
+            .filter(voter -> !voter.equals(self))
+            .flatMap(voter -> lastHeard.sinceHeard(base.ensemble(), voter).stream())
+            .filter(since -> since.compareTo(silence) <= 0)
+            .count();
+    return answering >= base.membership().quorum();
   }
 
   /** No peer has the log, so the master must stay up for its own copy to be saved. */
