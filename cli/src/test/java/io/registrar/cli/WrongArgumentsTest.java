@@ -6,6 +6,7 @@ import io.registrar.fixture.net.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WrongArgumentsTest {
   private final Terminal terminal = new Terminal();
@@ -21,6 +22,10 @@ class WrongArgumentsTest {
         "stauts hunter2 | unknown verb 'stauts'",
         "member remove --pasword hunter2 | unknown flag '--pasword'",
         "list --registry=in_memory --work_dir --jdbc_user=hunter2 | found '--jdbc_user'",
+        "list --registry=leveldb --work_dir --db_password=hunter2 | --work_dir needs a value",
+        "snapshot restore a --registry=in_memory --save --key=hunter2 | --save needs a value",
+        "status --master --key=a,hunter2^ | found '--key'",
+        "status --credential -Dkey=hunter2 | --credential needs a value",
         "status --master=zk://u:hunter2@127.0.0.1 | got 'zk://127.0.0.1'",
         "status --master=u:hunter2@127.0.0.1 | got '...@127.0.0.1'",
         "status --master=http://u:hunter2,x@127.0.0.1 | --master must be a URL",
@@ -34,6 +39,14 @@ class WrongArgumentsTest {
     assertThat(terminal.fail(ExitStatus.USAGE, line.split(" ")))
         .contains(words)
         .doesNotContain("hunter2", "one jar");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--id -a", "--id --YWI=", "--id --YQ==", "--id=--a=b", "--id a=b"})
+  void anIdMayLookLikeAFlag(String id) {
+    String master = "http://127.0.0.1:" + FreePorts.next();
+    String line = "history --kind=job --master=" + master + " " + id;
+    assertThat(terminal.fail(ExitStatus.CANNOT_RUN, line.split(" "))).contains(master);
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -24,6 +25,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -153,9 +155,20 @@ public final class Main implements Callable<Integer> {
             .setParameterExceptionHandler(Main::wrongUsage);
     line.getCommandSpec()
         .version("agent-fleet " + Main.class.getPackage().getImplementationVersion());
+    Optional<String> lacking =
+        WrongArguments.lackingValue(List.of(arguments), flag -> needsValue(line, flag));
+    if (lacking.isPresent()) {
+      System.err.println("agent-fleet: " + lacking.get());
+      System.exit(USAGE);
+    }
     int status = line.execute(arguments);
     boolean unsaid = status == OK && System.out.checkError();
     System.exit(unsaid ? cannot("standard output cannot be written") : status);
+  }
+
+  private static boolean needsValue(CommandLine line, String flag) {
+    OptionSpec option = line.getCommandSpec().optionsMap().get(flag);
+    return option != null && option.arity().min() > 0;
   }
 
   private static int wrongUsage(ParameterException problem, String[] arguments) {

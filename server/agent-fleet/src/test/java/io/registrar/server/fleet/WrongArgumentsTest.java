@@ -14,6 +14,7 @@ class WrongArgumentsTest {
   @CsvSource({
     "--pasword=hunter2, unknown flag '--pasword'",
     "--check hunter2, argument 2 is not expected",
+    "--master --key=hunter2, --master needs a value",
     "--master=zk://u:hunter2@127.0.0.1, got 'zk://127.0.0.1'",
     "--agents=http://u:hunter2@127.0.0.1, --agents"
   })
