@@ -92,7 +92,7 @@ public final class ServedRegistry implements AutoCloseable {
   public Optional<URI> another() throws UnavailableException {
     // With a registrar, this master is about to lead.
     ElectorView standby = standby().filter(it -> it.registrar().isEmpty()).orElse(null);
-    Candidate found = standby == null ? null : standby.leader().orElse(null);
+    Candidate found = standby == null ? null : standby.recentLeader().orElse(null);
     if (standby == null || found == null) {
       return Optional.empty();
     }

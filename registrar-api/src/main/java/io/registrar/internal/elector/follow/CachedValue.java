@@ -138,6 +138,11 @@ public final class CachedValue<T> {
     }
   }
 
+  /** Whether the last read that has ended has failed. */
+  public boolean hasFailed() {
+    return failed;
+  }
+
   /** Whether the last read succeeded, and none has been under way for longer than this. */
   public boolean isWorking(Duration slowest) {
     return !failed && !(reading.isLocked() && System.nanoTime() - begun > slowest.toNanos());

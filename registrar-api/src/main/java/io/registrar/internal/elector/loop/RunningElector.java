@@ -146,6 +146,11 @@ public final class RunningElector implements ElectorView {
   }
 
   @Override
+  public Optional<Candidate> recentLeader() throws UnavailableException {
+    return state.candidates.recentLeader();
+  }
+
+  @Override
   public Registry current(Duration timeout) throws UnavailableException, InterruptedException {
     return CurrentRead.within(timeout, loop);
   }

@@ -87,9 +87,20 @@ public final class Candidates {
   /**
    * The leader, if it is another master. Ignores an unexpired lease left by an earlier process at
    * this master's address.
+   *
+   * <p>While the storage keeps one caller waiting again after a failure, the others get its last
+   * answer. It may stall for this master alone, which can then still forward to the leader.
    */
   public Optional<Candidate> leader() throws UnavailableException {
-    Reading<Optional<Candidate>> found = leader.getNoOlderThan(LEADER_FORGOTTEN, LEADER_WITHIN);
+    return leader.hasFailed() ? anotherIn(leader.get()) : recentLeader();
+  }
+
+  /** As {@link #leader}, but never from an old answer. */
+  public Optional<Candidate> recentLeader() throws UnavailableException {
+    return anotherIn(leader.getNoOlderThan(LEADER_FORGOTTEN, LEADER_WITHIN));
+  }
+
+  private Optional<Candidate> anotherIn(Reading<Optional<Candidate>> found) {
     // Whoever led before this master's own term does not lead now.
     boolean isOver = wonAt.stream().anyMatch(won -> found.begun() - won < 0);
     return found.value().filter(one -> !isOver && !isSelf(one));

@@ -7,7 +7,9 @@ import io.registrar.internal.elector.standing.Standing;
 import io.registrar.internal.elector.storage.Placement;
 import io.registrar.internal.elector.term.Terms;
 import io.registrar.leader.LeaderElector;
+import io.registrar.spi.Candidate;
 import io.registrar.spi.Storage;
+import io.registrar.spi.UnavailableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -29,6 +31,9 @@ public interface ElectorView extends LeaderElector, StarterHooks {
 
   /** Returns the master's current role and health. Does not block. */
   Standing standing();
+
+  /** The leader, if it is another master and the storage has said so lately. For operators. */
+  Optional<Candidate> recentLeader() throws UnavailableException;
 
   LocalCopy localCopy();
 
