@@ -29,7 +29,12 @@ class EditedValueTest {
       boolean sold,
       Integer rank,
       Set<Line> lines,
-      Map<String, Integer> stock) {}
+      Map<String, Integer> stock,
+      boolean listed) {
+    Item {
+      listed = listed && !sold;
+    }
+  }
 
   private static final RecordType<Item> ITEMS = RecordType.json("item", Item.class, Item::id);
   private static EmbeddedMaster master;
@@ -92,6 +97,7 @@ class EditedValueTest {
           price:9.5                             | price:0
           price:9.5                             | cost:8
           rank:1                                | rank:2
+          sold:false,listed:true                | sold:true,listed:true
           price:1,rank:1                        | price:1,rank:null
           stock:{a:1,b:0}                       | stock:{b:0,c:0}
           price:1,later:1                       | price:2,later:2

@@ -41,11 +41,14 @@ final class EditedFields {
     return read.fields()
         // Under an alias, only the reading shows the field.
         .filter(it -> replaced.has(it) || replacedAsRead.hasOtherThanZero(it))
-        .filter(
-            it ->
-                read.zeros(it) - sent.zeros(it)
-                    > Math.max(0, replacedAsRead.zeros(it) - replaced.zeros(it)))
+        .filter(it -> filledIn(it, sent, read) > filledIn(it, replaced, replacedAsRead))
         .toList();
+  }
+
+  /** A constructor may turn a given value into 0 or false, and that is no slip. */
+  private static int filledIn(String field, FieldCounts given, FieldCounts asRead) {
+    int newZeros = asRead.zeros(field) - given.zeros(field);
+    return Math.max(0, Math.min(newZeros, asRead.primitives(field) - given.primitives(field)));
   }
 
   /** The outermost fields that neither the class nor the replaced value has. */

@@ -17,7 +17,7 @@ final class FieldCounts {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private record Count(String owner, int zeros, int others) {}
+  private record Count(String owner, int zeros, int others, int primitives) {}
 
   private final Map<String, Count> counts = new LinkedHashMap<>();
 
@@ -38,12 +38,17 @@ final class FieldCounts {
     if (value.isNull()) {
       return;
     }
-    boolean zero =
-        (value.isNumber() || value.isBoolean()) && value.asDouble() == 0 && !value.asBoolean();
+    boolean primitive = value.isNumber() || value.isBoolean();
+    boolean zero = primitive && value.asDouble() == 0 && !value.asBoolean();
     counts.merge(
         field,
-        new Count(owner, zero ? 1 : 0, zero ? 0 : 1),
-        (one, other) -> new Count(owner, one.zeros + other.zeros, one.others + other.others));
+        new Count(owner, zero ? 1 : 0, zero ? 0 : 1, primitive ? 1 : 0),
+        (one, other) ->
+            new Count(
+                owner,
+                one.zeros + other.zeros,
+                one.others + other.others,
+                one.primitives + other.primitives));
     if (value.isArray()) {
       value.forEach(element -> add(owner, field, element));
     }
@@ -61,6 +66,11 @@ final class FieldCounts {
   /** How often it is 0 or false. */
   int zeros(String field) {
     return count(field).map(Count::zeros).orElse(0);
+  }
+
+  /** How often it is a number, true or false. */
+  int primitives(String field) {
+    return count(field).map(Count::primitives).orElse(0);
   }
 
   boolean hasOtherThanZero(String field) {
