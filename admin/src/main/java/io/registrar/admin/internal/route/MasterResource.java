@@ -75,7 +75,7 @@ final class MasterResource implements Resource {
   /** Where the leader is, or why that is not known. */
   private void writeLeader(JsonGenerator json, Context ctx) throws IOException {
     try {
-      Optional<URI> there = served.another();
+      Optional<URI> there = served.anotherLately();
       if (there.isPresent()) {
         json.writeStringField(
             "leader", LeaderRedirect.withRequestScheme(ctx, there.get().toString()));

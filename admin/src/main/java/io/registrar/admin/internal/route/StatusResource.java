@@ -130,7 +130,7 @@ record StatusResource(AdminSettings settings, ServedRegistry served, StorageInfo
       return served.address();
     }
     try {
-      return served.another();
+      return served.anotherLately();
     } catch (UnavailableException e) {
       LOG.debug("cannot determine the leader", e);
       return Optional.empty();

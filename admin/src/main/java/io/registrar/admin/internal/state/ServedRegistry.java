@@ -90,9 +90,22 @@ public final class ServedRegistry implements AutoCloseable {
    * @throws UnavailableException if that cannot be determined; a retry may succeed
    */
   public Optional<URI> another() throws UnavailableException {
+    return another(ElectorView::leader);
+  }
+
+  /** As {@link #another()}, to be shown. An old answer may do for a try, but not as a fact. */
+  public Optional<URI> anotherLately() throws UnavailableException {
+    return another(ElectorView::recentLeader);
+  }
+
+  private interface Question {
+    Optional<Candidate> ask(ElectorView standby) throws UnavailableException;
+  }
+
+  private Optional<URI> another(Question leader) throws UnavailableException {
     // With a registrar, this master is about to lead.
     ElectorView standby = standby().filter(it -> it.registrar().isEmpty()).orElse(null);
-    Candidate found = standby == null ? null : standby.recentLeader().orElse(null);
+    Candidate found = standby == null ? null : leader.ask(standby).orElse(null);
     if (standby == null || found == null) {
       return Optional.empty();
     }
