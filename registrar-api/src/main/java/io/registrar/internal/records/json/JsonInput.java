@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import org.jspecify.annotations.Nullable;
 
 /** A cursor over JSON as a {@link JsonOutput} spells it. */
 final class JsonInput {
@@ -16,9 +15,6 @@ final class JsonInput {
 
   /** What malformed UTF-8 is decoded to. */
   private static final int REPLACEMENT = 0xfffd;
-
-  /** A shared string outlives its record, so it must be small. */
-  private static final int LONGEST_SHARED = 64;
 
   private final byte[] bytes;
   private int at;
@@ -69,25 +65,6 @@ final class JsonInput {
     }
     at = end + 1;
     return text(from, end);
-  }
-
-  /**
-   * As {@link #readString}, but gives an equal string of these if it can, and leaves its own there.
-   *
-   * @param recent its length is a power of two
-   */
-  String readSharedString(@Nullable String[] recent) throws UnusualJsonException {
-    String text = readString();
-    if (text.length() > LONGEST_SHARED) {
-      return text;
-    }
-    int slot = text.hashCode() & (recent.length - 1);
-    String known = recent[slot];
-    if (text.equals(known)) {
-      return known;
-    }
-    recent[slot] = text;
-    return text;
   }
 
   private int endOfAscii() {

@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A map from strings, without nulls, as a JSON object: in its {@link Order}, or else by keys. */
 final class MapBinding implements JsonBinding {
+  /** A recent key outlives its record, so it must be small. */
+  private static final int LONGEST_RECENT = 64;
+
   private final JsonBinding values;
 
-  // Keys that were read lately, so that records share them. Races are benign.
+  // Keys that were interned lately, because interning is slow. Races are benign.
   private final @Nullable String[] recentKeys = new String[256];
 
   /** A map's own entries may be reused. */
@@ -33,7 +36,7 @@ final class MapBinding implements JsonBinding {
       if (!map.isEmpty()) {
         in.expect(',');
       }
-      String key = in.readSharedString(recentKeys);
+      String key = shared(in.readString());
       in.expect(':');
       if (map.put(key, values.read(in)) != null) {
         throw new UnusualJsonException();
@@ -66,11 +69,25 @@ final class MapBinding implements JsonBinding {
       out.write(':');
       Object rebuilt = values.write(pairs[i].value, out);
       if (back != null) {
-        back.put(pairs[i].key, rebuilt);
+        back.put(shared(pairs[i].key), rebuilt);
       }
     }
     out.write('}');
     return back;
+  }
+
+  /** Records share equal keys, as those that Jackson reads do. Copies would multiply the heap. */
+  private String shared(String key) {
+    int slot = key.hashCode() & (recentKeys.length - 1);
+    String recent = recentKeys[slot];
+    if (recent != null && recent.equals(key)) {
+      return recent;
+    }
+    String interned = key.intern();
+    if (key.length() <= LONGEST_RECENT) {
+      recentKeys[slot] = interned;
+    }
+    return interned;
   }
 
   @Override
