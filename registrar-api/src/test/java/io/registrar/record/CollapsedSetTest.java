@@ -61,6 +61,42 @@ class CollapsedSetTest {
   }
 
   @Test
+  void anElementThatHoldsItIsChangedOrMovedButNotBoth() {
+    record Host(int starts, Set<Port> ports) {}
+    record Rack(List<Host> hosts) {}
+    RecordType<Rack> type = typeOf(Rack.class);
+    Records rack = load(type, "{'hosts':[{'starts':0,'ports':[]},{'starts':1," + PORTS + "}]}");
+    Host idle = new Host(0, Set.of());
+    Host restarted = new Host(2, READ);
+
+    for (List<Host> hosts : List.of(List.of(restarted), List.of(restarted, idle))) {
+      assertThatThrownBy(() -> rack.with(type, new Rack(hosts)))
+          .hasMessageContainingAll("the set 'ports'", "separate puts");
+    }
+    Records moved = rack.with(type, new Rack(List.of(new Host(1, READ), new Host(7, Set.of()))));
+    assertThat(text(moved.with(type, new Rack(List.of(restarted)))))
+        .isEqualTo("{'hosts':[{'starts':2," + PORTS + "}]}");
+    assertThat(text(rack.with(type, new Rack(List.of(idle)))))
+        .isEqualTo("{'hosts':[{'starts':0,'ports':[]}]}");
+  }
+
+  @Test
+  void aFilteredListThatHoldsItCanOnlyBeEmptied() {
+    record Host(int starts, Set<Port> ports) {}
+    record Rack(List<Host> hosts) {
+      Rack {
+        hosts = hosts.stream().filter(it -> it.starts() > 0).toList();
+      }
+    }
+    RecordType<Rack> type = typeOf(Rack.class);
+    Records rack = load(type, "{'hosts':[{'starts':0},{'starts':1," + PORTS + "}]}");
+
+    assertThatThrownBy(() -> rack.with(type, new Rack(List.of(new Host(2, READ)))))
+        .hasMessageContaining("the set 'ports'");
+    assertThat(text(rack.with(type, new Rack(List.of())))).isEqualTo("{'hosts':[]}");
+  }
+
+  @Test
   void aMigrationRefusesItAlsoIfTheFormerTypeHasEveryField() {
     record Name(String text) {
       Name {

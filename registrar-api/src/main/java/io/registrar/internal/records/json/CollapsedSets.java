@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -45,5 +46,15 @@ final class CollapsedSets {
     return fields.isEmpty()
         ? Optional.empty()
         : Optional.ofNullable(fields.get(mapper.readTree(mapper.writeValueAsBytes(stored))));
+  }
+
+  /** As {@link #fieldOf}, for the first such set at any depth of this part. */
+  Optional<String> fieldWithin(JsonNode stored, ObjectMapper mapper) throws IOException {
+    Optional<String> field = stored.isArray() ? fieldOf(stored, mapper) : Optional.empty();
+    Iterator<JsonNode> parts = stored.elements();
+    while (!fields.isEmpty() && field.isEmpty() && parts.hasNext()) {
+      field = fieldWithin(parts.next(), mapper);
+    }
+    return field;
   }
 }

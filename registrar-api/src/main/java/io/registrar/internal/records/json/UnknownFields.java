@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * passes from one subtype to another, in which the same name may mean something else.
  *
  * <p>One of the {@link CollapsedSets} can only be kept as it is, or emptied: nothing tells which of
- * its stored elements a change is meant for.
+ * its stored elements a change is meant for. An element that holds one cannot be both changed and
+ * moved.
  */
 final class UnknownFields {
   private final Variants variants;
@@ -174,6 +176,9 @@ final class UnknownFields {
   private void keepInArray(ArrayNode now, JsonNode before, JsonNode knownBefore)
       throws IOException {
     if (before.size() != knownBefore.size()) {
+      if (!now.isEmpty()) {
+        requireNoCollapsedSetIn(before);
+      }
       boolean kept =
           variants
               .readsAsDefault(knownBefore)
@@ -195,11 +200,31 @@ final class UnknownFields {
         matched[source[i]] = true;
       }
     }
+    if (IntStream.of(source).anyMatch(from -> from < 0)) {
+      for (int i = 0; i < matched.length; i++) {
+        if (!matched[i] && (i >= source.length || source[i] >= 0)) { // no element inherits from it
+          requireNoCollapsedSetIn(before.get(origin[i]));
+        }
+      }
+    }
     for (int i = 0; i < now.size(); i++) {
       int from = source[i] >= 0 ? source[i] : i < matched.length && !matched[i] ? i : -1;
       if (from >= 0) {
         now.set(i, keep(now.get(i), before.get(origin[from]), knownBefore.get(from)));
       }
+    }
+  }
+
+  /** For a stored part that may live on in an element which gets nothing of its unknown data. */
+  private void requireNoCollapsedSetIn(JsonNode stored) throws IOException {
+    Optional<String> set = collapsed.fieldWithin(stored, mapper);
+    if (set.isPresent()) {
+      throw new IllegalArgumentException(
+          "the set '"
+              + set.get()
+              + "' has stored elements that this version reads as one, and they could be lost if"
+              + " the element that holds it is changed and moved; leave it to a version that tells"
+              + " them apart, or change, move and remove elements in separate puts");
     }
   }
 
