@@ -14,6 +14,7 @@ import io.registrar.PriceShop.Mills;
 import io.registrar.PriceShop.Owner;
 import io.registrar.internal.registrar.edit.DraftOperation;
 import io.registrar.record.KeptForm;
+import io.registrar.record.MasterInfo;
 import io.registrar.record.Migration;
 import io.registrar.record.RecordType;
 import io.registrar.record.SetAside;
@@ -126,6 +127,54 @@ class KeptValuesTest {
         .asString()
         .contains("before or after migration 1");
     assertThat(shop.run(takeBack(OWNER, owner), MILLS, TO_CENTS, TO_MILLS).result()).hasSize(1);
+  }
+
+  @Test
+  void theSameBytesWithTwoMeaningsAreLeftToTheOperator() throws Exception {
+    String id = shop.run(setAside(EUROS, new Euros("a", 12)), EUROS).result();
+    try (Registrar leader = shop.lead(CENTS, TO_CENTS)) {
+      for (int again = 0; again < 2; again++) {
+        assertThat(leader.applyAndWait(setAside(CENTS, new Cents("a", 12))).result()).isEqualTo(id);
+        assertThat(leader.applyAndWait(takeBack(CENTS, id)))
+            .asString()
+            .contains("before or after migration 1", "'registrar put'");
+      }
+    }
+  }
+
+  @Test
+  void soTheyAreIfATakeoverSetsThemAside() throws Exception {
+    String id = shop.run(setAside(EUROS, new Euros("a", 12)), EUROS).result();
+    shop.run(PriceShop.put(CENTS, new Cents("a", 12)), CENTS, TO_CENTS).result();
+    Migration dividing =
+        Migration.of(2, "divides")
+            .convert(CENTS, MILLS, it -> new Mills(it.id(), 1 / (it.amount() - 12)));
+    RegistrarOptions program =
+        RegistrarOptions.leading(new MasterInfo("m", "", "", ""))
+            .types(List.of(MILLS))
+            .migrations(List.of(TO_CENTS, dividing))
+            .setAside(List.of(CENTS.key("a")))
+            .build();
+
+    try (Registrar leader = Registrar.recover(shop.memory.open(), program)) {
+      assertThat(leader.applyAndWait(takeBack(MILLS, id)))
+          .asString()
+          .contains("before or after migration 1");
+    }
+  }
+
+  @Test
+  void theSameBytesWithOneMeaningComeBack() throws Exception {
+    String free = shop.run(setAside(EUROS, new Euros("a", 0)), EUROS).result();
+    try (Registrar leader = shop.lead(CENTS, TO_CENTS)) {
+      leader.applyAndWait(setAside(CENTS, new Cents("a", 0))).result();
+      leader.applyAndWait(setAside(CENTS, new Cents("b", 12))).result();
+      String twice = leader.applyAndWait(setAside(CENTS, new Cents("b", 12))).result();
+
+      leader.applyAndWait(takeBack(CENTS, free)).result();
+      assertThat(leader.applyAndWait(takeBack(CENTS, twice)).result())
+          .containsExactly(new Cents("a", 0), new Cents("b", 12));
+    }
   }
 
   @Test

@@ -20,13 +20,15 @@ public final class ConversionCommit {
 
   /** Where a record is kept once it is set aside. A parked one goes by the key of its place. */
   public static RecordKey placeAside(Records stored, RecordKey key) {
-    RecordKey place =
-        MigrationMark.isParked(key.kind()) ? MigrationMark.in(stored).place(key) : key;
-    return SetAside.keyOf(place, stored.bytes(key).orElseThrow());
+    return SetAside.keyOf(placeOf(stored, key), stored.bytes(key).orElseThrow());
+  }
+
+  private static RecordKey placeOf(Records stored, RecordKey key) {
+    return MigrationMark.isParked(key.kind()) ? MigrationMark.in(stored).place(key) : key;
   }
 
   /** Sets a record aside, with its stamp. */
-  public static ConversionCommit settingAside(Records stored, RecordKey key) {
+  public static ConversionCommit settingAside(Records stored, RecordKey key, FormerValues former) {
     RecordKey aside = placeAside(stored, key);
     ConversionCommit commit = new ConversionCommit();
     commit.remove(key);
@@ -37,7 +39,11 @@ public final class ConversionCommit {
             ? stored.with(MigrationMark.TYPE, MigrationMark.in(stored).pastAll())
             : stored;
     RecordEntry stamp = KeptForm.stamped(marked, key, aside).find(KeptForm.keyOf(aside));
-    if (stamp != null) {
+    if (former.wouldBeAmbiguous(placeOf(stored, key), marked, aside)) {
+      if (stored.find(KeptForm.keyOf(aside)) != null) {
+        commit.remove(KeptForm.keyOf(aside));
+      }
+    } else if (stamp != null) {
       commit.put(stamp);
     }
     return commit;

@@ -247,9 +247,12 @@ public final class Draft implements RegistryEdit {
   /** Keeps a value that has the present form of the record {@code from}, with its stamp. */
   public void keepAside(RecordKey from, StoredRecord kept) {
     try (Mutex held = lock.hold()) {
+      boolean ambiguous = former().wouldBeAmbiguous(from, records, kept.key());
       putStored(kept);
       Records stamped = KeptForm.stamped(records, from, kept.key());
-      if (stamped != records) {
+      if (ambiguous) {
+        dropStamp(kept.key());
+      } else if (stamped != records) {
         records = stamped;
         changed.add(KeptForm.keyOf(kept.key()));
       }

@@ -60,7 +60,7 @@ record StoredConversion(
     int count = 0;
     for (RecordKey key : keys) {
       RecordKey aside = ConversionCommit.placeAside(commits.records(), key);
-      store(ConversionCommit.settingAside(commits.records(), key));
+      store(ConversionCommit.settingAside(commits.records(), key, migrator.former()));
       progress.setAside(++count);
       LOG.warn("the record {} cannot be read by this program, and is kept as {}", key, aside);
     }
