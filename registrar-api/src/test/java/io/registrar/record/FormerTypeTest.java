@@ -80,7 +80,11 @@ class FormerTypeTest {
   @JsonSubTypes(@JsonSubTypes.Type(value = Card.class, name = "card"))
   interface Payment {}
 
-  record Card(State state) implements Payment {}
+  record Card(State state) implements Payment {
+    public int getFee() {
+      return 0;
+    }
+  }
 
   record Open(@JsonAnySetter Map<String, Line> any) {}
 
@@ -176,6 +180,7 @@ class FormerTypeTest {
           'sizes':{'secret':1}                            | lacks the stored field 'sizes';
           'lines':{'secret':[{'price':'secret'}]}         | lacks the stored field 'lines.price';
           'payment':{'type':'card','pin':'secret'}        | lacks the stored field 'payment.pin';
+          'payment':{'type':'card','fee':0}               | lacks the stored field 'payment.fee';
           'open':{'secret':{'price':1}}                   | lacks the stored field 'open.price';
           'lenient':{'price':1}                           | lacks the stored field 'lenient.price';
           'distinct':[{'secret@example.com':1}]           | a field that is stored in the field 'distinct';

@@ -106,13 +106,13 @@ public final class JacksonCodec<V> {
   }
 
   /** See {@link OverlookedParts#firstIn}. */
-  public Optional<String> overlookedIn(byte[] readable) {
+  public Optional<String> overlookedIn(byte[] readable, byte[] rewritten) {
     OverlookedParts parts = overlooked;
     if (parts == null) {
       parts = new OverlookedParts(type, mapping);
       overlooked = parts;
     }
-    return parts.firstIn(readable);
+    return parts.firstIn(readable, rewritten);
   }
 
   /** The first of the {@link CollapsedSets} in bytes that can be read. */
