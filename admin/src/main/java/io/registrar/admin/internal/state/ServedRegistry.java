@@ -125,12 +125,19 @@ public final class ServedRegistry implements AutoCloseable {
     Optional<String> recorded =
         OpenPorts.of(standby).isRecorded() ? recordedAddress(found, standby) : Optional.empty();
     if (recorded.isEmpty() && ownPort) {
-      throw new UnavailableException(
-          "the leader at '"
-              + found.address()
-              + "' has not started an admin port, or has closed it");
+      throw new UnavailableException(whyNoAddress(found, standby));
     }
     return recorded.orElse(found.address());
+  }
+
+  /** The address is in a record, so a standby that refuses the records cannot blame the leader. */
+  private static String whyNoAddress(Candidate found, ElectorView standby) {
+    String at = found.address().isEmpty() ? "" : " at '" + found.address() + "'";
+    return standby
+        .standing()
+        .againstServing()
+        .map(refusal -> "this master cannot look up the leader's admin port: " + refusal.words())
+        .orElse("the leader" + at + " has not started an admin port, or has closed it");
   }
 
   private Optional<String> recordedAddress(Candidate found, ElectorView standby) {
