@@ -99,12 +99,31 @@ public final class FormerResults {
     return IntStream.rangeClosed(after + 1, former.newest())
         .filter(
             number ->
-                madeBy(records, number)
-                    .flatMap(type -> classOf(type, records).stream())
-                    .filter(FormerResults::isOwn)
+                classesMadeBy(records, number)
                     .anyMatch(made -> held.stream().anyMatch(made::isAssignableFrom)))
         .mapToObj(number -> former.name(records, number))
         .findFirst();
+  }
+
+  /** The last migration that makes records which these declared classes can hold; 0 if none. */
+  public int lastMaking(Set<Class<?>> declared) {
+    return IntStream.rangeClosed(1, former.newest())
+        .filter(
+            number ->
+                classesMadeBy(Records.EMPTY, number)
+                    .anyMatch(made -> declared.stream().anyMatch(it -> areRelated(it, made))))
+        .max()
+        .orElse(0);
+  }
+
+  private static boolean areRelated(Class<?> one, Class<?> other) {
+    return one.isAssignableFrom(other) || other.isAssignableFrom(one);
+  }
+
+  private Stream<Class<?>> classesMadeBy(Records records, int number) {
+    return madeBy(records, number)
+        .flatMap(type -> classOf(type, records).stream())
+        .filter(FormerResults::isOwn);
   }
 
   /** A migration keeps the types of its day, so today's are found by their kinds. */

@@ -13,6 +13,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -21,7 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Values of one class. They pass for records, so that they meet the checks of a put. */
-record JsonValues<V>(JsonCodec<V> codec, RecordType<V> type, int form) implements Values<V> {
+record JsonValues<V>(JsonCodec<V> codec, RecordType<V> type, int form, Set<Class<?>> classes)
+    implements Values<V> {
   private static final RecordKey KEY = new RecordKey("value", "value");
   private static final int MAX_BYTES = 256 * 1024;
 
@@ -36,17 +38,19 @@ record JsonValues<V>(JsonCodec<V> codec, RecordType<V> type, int form) implement
               + " does not say what it holds; put it into a record, or use ofOptional for an"
               + " Optional result");
     }
-    return of(JsonCodec.of(type), formOf(type, new HashSet<>()).hashCode());
+    Set<Class<?>> classes = new HashSet<>();
+    int form = formOf(type, classes).hashCode();
+    return of(JsonCodec.of(type), form, Set.copyOf(classes));
   }
 
-  private static <V> JsonValues<V> of(JsonCodec<V> codec, int form) {
+  private static <V> JsonValues<V> of(JsonCodec<V> codec, int form, Set<Class<?>> classes) {
     return new JsonValues<>(
-        codec, RecordType.of(KEY.kind(), codec, any -> KEY.id()).heldAsBytes(), form);
+        codec, RecordType.of(KEY.kind(), codec, any -> KEY.id()).heldAsBytes(), form, classes);
   }
 
   @Override
   public Values<V> withModules(Module... more) {
-    return of(codec.withModules(more), form);
+    return of(codec.withModules(more), form, classes);
   }
 
   @Override
@@ -78,12 +82,15 @@ record JsonValues<V>(JsonCodec<V> codec, RecordType<V> type, int form) implement
   }
 
   /** Leaves out what JSON does not show: the names of classes, and the order of fields. */
-  private static String formOf(Type type, Set<Type> seen) {
+  private static String formOf(Type type, Set<Class<?>> seen) {
     if (type instanceof ParameterizedType generic) {
       return Stream.concat(
               Stream.of(generic.getRawType()), Stream.of(generic.getActualTypeArguments()))
           .map(it -> formOf(it, seen))
           .collect(Collectors.joining(",", "<", ">"));
+    }
+    if (type instanceof WildcardType wildcard) { // Kotlin writes one for most lists
+      return formOf(wildcard.getUpperBounds()[0], seen);
     }
     if (!(type instanceof Class<?> plain) || plain.isPrimitive()) {
       return type.getTypeName();

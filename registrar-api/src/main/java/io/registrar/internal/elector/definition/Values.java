@@ -3,6 +3,7 @@ package io.registrar.internal.elector.definition;
 import com.fasterxml.jackson.databind.Module;
 import io.registrar.Refusal;
 import java.util.Optional;
+import java.util.Set;
 
 /** How the inputs or the results of an operation travel. */
 public interface Values<V> {
@@ -29,6 +30,9 @@ public interface Values<V> {
   /** A hash of the names and types of the fields. Releases must agree on it. */
   int form();
 
+  /** The program's own classes that are declared within a value, including the value's. */
+  Set<Class<?>> classes();
+
   Values<V> withModules(Module... more);
 
   /** No value that is present is written as JSON's null, because it would not read back. */
@@ -53,6 +57,11 @@ public interface Values<V> {
     @Override
     public int form() {
       return ~present.form();
+    }
+
+    @Override
+    public Set<Class<?>> classes() {
+      return present.classes();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.registrar.internal.elector.definition.Definition;
 import io.registrar.internal.elector.follow.LocalCopy;
 import io.registrar.internal.elector.named.CallServer;
 import io.registrar.internal.elector.named.Calls;
+import io.registrar.internal.elector.named.ProgramVersion;
 import io.registrar.internal.elector.settings.ElectorSettings;
 import io.registrar.internal.elector.standing.Standing;
 import io.registrar.internal.elector.storage.Placement;
@@ -30,7 +31,6 @@ import io.registrar.leader.LeaderListener;
 import io.registrar.leader.NamedOperation;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.leader.StorageSource;
-import io.registrar.record.Migrator;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
@@ -67,8 +67,10 @@ public final class RunningElector implements ElectorView {
     this.loop = new ElectorLoop(source, settings, listener).begin();
     this.state = loop.state;
     this.ended = new SharedFuture<>(loop.ended());
-    var server =
-        new CallServer(this, operations, Migrator.newest(settings.registrar().migrations()));
+    var program =
+        new ProgramVersion(
+            settings.registrar().migrations(), settings.registrar().types(), operations.values());
+    var server = new CallServer(this, operations, program);
     this.calls = new Calls(server, settings.registrar().master().id(), state.closing);
   }
 

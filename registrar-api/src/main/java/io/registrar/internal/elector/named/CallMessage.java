@@ -1,5 +1,7 @@
 package io.registrar.internal.elector.named;
 
+import java.util.List;
+
 /**
  * One message to a leader. It is sent once, so whatever answers it is final. A wire format: a later
  * release may add fields, which an earlier one ignores, but rename none.
@@ -24,9 +26,18 @@ public record CallMessage(String leader, Verb verb, String slot, long number, Re
   /**
    * @param migration the number of the caller's latest
    * @param form of the result that the caller expects
+   * @param seals of the caller's migrations, under each of their descriptions
+   * @param needed the last of those that makes records which the input or the result can hold
    */
-  public record Request(String name, String input, String principal, int migration, int form) {
-    static final Request NONE = new Request("", "", "master", 0, 0);
+  public record Request(
+      String name,
+      String input,
+      String principal,
+      int migration,
+      int form,
+      List<String> seals,
+      int needed) {
+    static final Request NONE = new Request("", "", "master", 0, 0, List.of(), 0);
   }
 
   /**

@@ -21,6 +21,7 @@ import io.registrar.record.RecordType;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -32,13 +33,12 @@ import org.slf4j.LoggerFactory;
  * fingerprint is the latest number, and its result is empty if that run must not take effect. A run
  * that changes nothing leaves the slot alone: it is sent once, so it cannot come again.
  *
- * @param migration the number of this program's latest
  * @param running the call whose operation the writer is performing
  */
 public record CallServer(
     LeaderElector elector,
     Map<String, Definition<?, ?>> operations,
-    int migration,
+    ProgramVersion program,
     AtomicReference<@Nullable CallMessage> running) {
   static final Duration SLOT_KEPT = Duration.ofHours(1);
 
@@ -51,8 +51,8 @@ public record CallServer(
       Reply.of(Status.THREW, "it has not returned within the leader's operation limit");
 
   public CallServer(
-      LeaderElector elector, Map<String, Definition<?, ?>> operations, int migration) {
-    this(elector, operations, migration, new AtomicReference<>());
+      LeaderElector elector, Map<String, Definition<?, ?>> operations, ProgramVersion program) {
+    this(elector, operations, program, new AtomicReference<>());
   }
 
   /** Does not block, and never fails. */
@@ -144,9 +144,9 @@ public record CallServer(
     if (named == null) {
       throw new Declined("the leader's program lacks this operation");
     }
-    if (request.migration() != migration && request.form() != named.results().form()) {
-      throw new Declined(
-          "a migration lies between the caller's form of the result and the leader's");
+    Optional<String> misfit = program.misfit(request, named);
+    if (misfit.isPresent()) {
+      throw new Declined(misfit.get());
     }
     I input = named.inputs().read(request.input());
     if (!named.inputs().isWhole(input, request.input())) {

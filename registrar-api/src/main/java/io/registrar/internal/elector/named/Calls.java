@@ -114,8 +114,7 @@ public final class Calls {
     } catch (Refusal refusal) {
       return new Outcome.Refused<>(refusal.cause(), refusal.getMessage());
     }
-    int form = operation.results().form();
-    var request = new Request(operation.name(), json, who.name(), server.migration(), form);
+    Request request = server.program().request(operation, json, who);
     if (!room.tryAcquire()) {
       throw new BusyException(
           MAX_WAITING + " calls wait for the leader already; back off, and try again", null);
