@@ -1,6 +1,7 @@
 package io.registrar.internal.elector.term;
 
 import io.registrar.internal.base.backend.UnreadableLoginException;
+import io.registrar.internal.base.library.MixedReleases;
 import io.registrar.internal.base.message.Causes;
 import io.registrar.internal.base.thread.OutOfMemory;
 import io.registrar.internal.registrar.commit.Ending;
@@ -66,8 +67,8 @@ public record EndReason(Ending ending, String explanation, Optional<Throwable> c
   }
 
   public static EndReason fault(String where, Throwable fault) {
-    return new EndReason(
-        Ending.FAULT, "a fault " + where + ": " + OutOfMemory.describe(fault), Optional.of(fault));
+    String what = OutOfMemory.describe(fault) + MixedReleases.adviceAfter(fault);
+    return new EndReason(Ending.FAULT, "a fault " + where + ": " + what, Optional.of(fault));
   }
 
   public static EndReason notOpened(Exception e) {

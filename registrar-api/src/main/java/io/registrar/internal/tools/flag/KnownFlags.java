@@ -1,5 +1,6 @@
 package io.registrar.internal.tools.flag;
 
+import io.registrar.internal.base.library.MixedReleases;
 import io.registrar.internal.base.option.OptionNames;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
@@ -44,6 +45,12 @@ public record KnownFlags(List<StorageOption<?>> own, Map<String, StorageOption<?
   /** What to do about something that is no flag. It repeats nothing of it. */
   String advice(String written) {
     String name = OptionNames.normal(WrongArguments.nameIn(written).replaceFirst("^-+", ""));
+    // The admin port of another release does not announce its flags.
+    Optional<String> mixed =
+        name.startsWith(AdminOptions.PREFIX) ? MixedReleases.advice() : Optional.empty();
+    if (mixed.isPresent()) {
+      return mixed.get();
+    }
     return byName.keySet().stream()
             .filter(
                 it ->
