@@ -96,10 +96,12 @@ record ResultReader<R>(JsonCodec<R> codec, Optional<String> named) {
     Optional<String> cause;
     if (receipt.migration() == null) {
       // Most receipts of 2.0.0 are younger than the last migration, so these need both signs.
+      // They may be younger than the first that fits, too, so the last one is named.
       cause =
           result
               .filter(any -> !StoredFields.areKnownTo(codec, stored))
-              .flatMap(it -> former.migrationOf(records, codec, it, after));
+              .flatMap(it -> former.migrationOf(records, codec, it, after))
+              .map(first -> former.nameOfNext(records, edit.former().newest() - 1));
     } else if (result.isEmpty()) {
       cause = Optional.of(next);
     } else if (kindIn(edit)

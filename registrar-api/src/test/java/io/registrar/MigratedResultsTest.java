@@ -155,6 +155,14 @@ class MigratedResultsTest {
   }
 
   @Test
+  void itIsNotSaidToBeOlderThanAMigrationThatItMayHaveHad() throws Exception {
+    answeredWithoutStamp(Cents.class, "{\"id\":\"a\",\"cents\":12}");
+
+    assertRefused(
+        shop.run(KEY.once(MILLS, never()), MILLS, TO_CENTS, TO_MILLS), "before migration 2");
+  }
+
+  @Test
   void butNotIfItsClassIsWhole() throws Exception {
     answeredWithoutStamp(Cents.class, "{\"id\":\"a\",\"amount\":12}");
 
