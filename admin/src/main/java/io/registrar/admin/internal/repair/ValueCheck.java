@@ -24,7 +24,6 @@ import java.util.Optional;
 record ValueCheck(
     RecordKey key, Optional<RecordType<?>> type, Clock clock, boolean isUnconvertible) {
   static final String PAST_RETENTION = "it is past its retention";
-  private static final String DUE = "it is a timer whose time has come, and it may have fired";
 
   /** Why a recovery would fail on these bytes; empty if it would not. */
   Optional<String> fault(byte[] value) {
@@ -96,20 +95,46 @@ record ValueCheck(
         return Optional.of("its value has another id");
       }
       // It would go at once, and its operation on expiry would run a second time.
-      return known
-          .expiry()
-          .flatMap(
-              it ->
-                  it.stamp()
-                      .apply(decoded)
-                      .filter(
-                          at ->
-                              Duration.between(at, clock.instant()).compareTo(it.retention()) >= 0)
-                      .map(at -> it.retention().isZero() ? DUE : PAST_RETENTION));
+      return isDue(known, decoded) ? Optional.of(whyDue(known)) : Optional.empty();
     } catch (RuntimeException e) {
       return Optional.of(
           "the leader cannot read or write its value (" + DecodingFailure.causeOf(e) + ")");
     }
+  }
+
+  private static String whyDue(RecordType<?> known) {
+    if (known.expiry().orElseThrow().retention().isZero()) {
+      return "it is a timer whose time has come, and it may have fired";
+    }
+    return known.operationOnExpiry().isEmpty()
+        ? PAST_RETENTION
+        : PAST_RETENTION + ", and has an operation on expiry";
+  }
+
+  /** Whether storing this readable value would make its timer or operation on expiry run. */
+  boolean triggersOperation(byte[] value) {
+    return type.filter(it -> it.operationOnExpiry().isPresent() && isDueAsStored(it, value))
+        .isPresent();
+  }
+
+  private <V> boolean isDueAsStored(RecordType<V> known, byte[] value) {
+    try {
+      return isDue(known, StoredFields.read(known, value));
+    } catch (RuntimeException | LinkageError | AssertionError e) {
+      return false; // Nothing expires without a stamp, and expiry(byte[]) warns of the failure.
+    }
+  }
+
+  private <V> boolean isDue(RecordType<V> known, V value) {
+    return known
+        .expiry()
+        .flatMap(
+            it ->
+                it.stamp()
+                    .apply(value)
+                    .filter(
+                        at -> Duration.between(at, clock.instant()).compareTo(it.retention()) >= 0))
+        .isPresent();
   }
 
   void requireReadable(byte[] value) throws Refusal {

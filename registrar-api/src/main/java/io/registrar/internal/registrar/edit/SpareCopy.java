@@ -56,11 +56,14 @@ public final class SpareCopy {
 
   private static Optional<String> due(Instant stamp, Duration retention, Instant now) {
     Duration age = Duration.ofSeconds(now.getEpochSecond() - stamp.getEpochSecond());
+    if (retention.isZero() && !stamp.isAfter(now)) {
+      return Optional.of("is a timer whose time has come, and fires at once");
+    }
     if (age.compareTo(retention) > 0) {
       return Optional.of("is past its retention, and may be removed at once");
     }
     return age.plus(SOON).compareTo(retention) >= 0
-        ? Optional.of("expires at " + stamp.plus(retention))
+        ? Optional.of((retention.isZero() ? "fires at " : "expires at ") + stamp.plus(retention))
         : Optional.empty();
   }
 }
