@@ -3,6 +3,7 @@ package io.registrar.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.fixture.net.FreePorts;
 import io.registrar.fixture.zookeeper.ServerProcess;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.IncompatibleException;
@@ -11,7 +12,7 @@ import io.registrar.tck.fault.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.apache.curator.test.InstanceSpec;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** An ensemble, of one, whose sessions live on one server alone, and so own no ephemeral nodes. */
 @Tag("slow")
 class LocalSessionsTest {
+  /** The opening also waits for the start of the server's JVM. */
+  private static final Duration START = Duration.ofMinutes(2);
+
   private static Path configure(Path directory, int clientPort) throws Exception {
     Path data = Files.createDirectory(directory.resolve("data"));
     Files.writeString(data.resolve("myid"), "1");
@@ -36,18 +40,18 @@ class LocalSessionsTest {
         """
             .formatted(
                 data,
-                Integer.toString(InstanceSpec.getRandomPort()),
-                Integer.toString(InstanceSpec.getRandomPort()),
+                Integer.toString(FreePorts.next()),
+                Integer.toString(FreePorts.next()),
                 Integer.toString(clientPort)));
   }
 
   @Test
   void candidateIsToldWhichSettingPreventsLeading(@TempDir Path directory) throws Exception {
-    int port = InstanceSpec.getRandomPort();
+    int port = FreePorts.next();
     String configuration = configure(directory, port).toString();
     try (ChildJvm server =
-            ChildJvm.start(ServerProcess.class, Duration.ofMinutes(2), configuration);
-        Storage storage = Registries.open("zk://127.0.0.1:" + port + "/local")) {
+            ChildJvm.start(ServerProcess.class, START.multipliedBy(2), configuration);
+        Storage storage = Registries.open("zk://127.0.0.1:" + port + "/local", Map.of(), START)) {
       Registries.commit(Registries.lead(storage), "a", "1");
 
       assertThatThrownBy(

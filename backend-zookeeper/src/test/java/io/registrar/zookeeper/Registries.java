@@ -31,11 +31,16 @@ public final class Registries {
   }
 
   public static Storage open(String address, Map<String, String> more) throws StorageException {
+    return open(address, more, TIMEOUT);
+  }
+
+  static Storage open(String address, Map<String, String> more, Duration timeout)
+      throws StorageException {
     Map<String, String> options = new TreeMap<>(more);
     options.put("zk", address);
     ZooKeeperStorageProvider provider = new ZooKeeperStorageProvider();
     return provider.open(
-        StorageSettings.read(provider, RegistryName.DEFAULT, Path.of("."), options), TIMEOUT);
+        StorageSettings.read(provider, RegistryName.DEFAULT, Path.of("."), options), timeout);
   }
 
   public static StorageSession lead(Storage storage) throws StorageException {
