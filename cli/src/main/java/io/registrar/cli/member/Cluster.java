@@ -107,10 +107,16 @@ record Cluster(List<MasterReport> masters) {
 
   /** The leader's status, or else that of the first master that responded. */
   private JsonNode best() {
+    List<MasterReport> responded = masters.stream().filter(MasterReport::responded).toList();
     return leader()
-        .or(() -> masters.stream().filter(MasterReport::responded).findFirst())
+        .or(() -> responded.stream().filter(Cluster::hasRecords).findFirst())
+        .or(() -> responded.stream().findFirst())
         .map(MasterReport::status)
         .orElse(MissingNode.getInstance());
+  }
+
+  private static boolean hasRecords(MasterReport master) {
+    return master.status().path("storage").has("version");
   }
 
   /** The storage's members; missing if it has none. */

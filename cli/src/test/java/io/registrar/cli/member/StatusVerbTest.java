@@ -56,6 +56,18 @@ class StatusVerbTest {
     assertThat(masters.printed()).contains("last backup: " + said);
   }
 
+  @Test
+  void withoutALeaderTheLastBackupIsTakenFromAMasterThatHasTheRecords() throws Exception {
+    String without = masters.start(leader);
+    String with = masters.start(standby);
+    leader.to("GET /status", "{'state':'standby','storage':{}}");
+    standby.to(
+        "GET /status",
+        "{'state':'standby','storage':{'version':9},'backup':{'at':'2026-12-01T10:00:00Z'}}");
+    masters.run(new StatusVerb(), "--master=" + without + "," + with);
+    assertThat(masters.printed()).contains("last backup: 2026-12-01T10:00:00Z");
+  }
+
   @ParameterizedTest
   @CsvSource({"voter, true", "voter learner, true", "learner, false", "voter voter, false"})
   void twoVotersGetANoteThatLeavesTheExitStatus(String others, boolean noted) throws Exception {
