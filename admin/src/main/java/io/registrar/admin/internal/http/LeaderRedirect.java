@@ -30,11 +30,11 @@ public record LeaderRedirect(ServedRegistry served, ListenFlags listen) {
   }
 
   /**
-   * Redirects a write if this master is a standby, and returns whether it did. Runs before the body
-   * is read, because validation is also left to the leader.
+   * Redirects or refuses a write unless this master leads, and returns whether it did. Runs before
+   * the body is read, because validation is also left to the leader.
    */
   public boolean redirectIfWrite(Context ctx) {
-    boolean changes = served.standby().isPresent() && !SAFE_METHODS.contains(ctx.method());
+    boolean changes = served.registrar().isEmpty() && !SAFE_METHODS.contains(ctx.method());
     if (changes) {
       redirect(ctx, target(ctx));
     }
