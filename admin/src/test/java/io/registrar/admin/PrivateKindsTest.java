@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.javalin.http.Handler;
+import io.javalin.http.HandlerType;
 import io.registrar.Principal;
 import io.registrar.RequestKey;
 import io.registrar.admin.EmbeddedMaster.Note;
@@ -133,7 +134,7 @@ class PrivateKindsTest {
         routes ->
             routes
                 .get("/new", Permission.READ, ctx -> ctx.result(VALUE))
-                .post("/status", Permission.CHANGE, ctx -> ctx.result(VALUE))
+                .local(HandlerType.POST, "/status", Permission.CHANGE, ctx -> ctx.result(VALUE))
                 .get(
                     "/failing",
                     Permission.READ,
