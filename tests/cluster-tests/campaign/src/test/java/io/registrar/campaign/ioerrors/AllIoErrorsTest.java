@@ -35,10 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * start has every acknowledged write, and no refused one. No thread spins, and no thread or open
  * file outlives the elector.
  *
- * <p>The one exception is a store that the native engine ruins, because it can neither sync an edit
- * of its manifest nor read it back. Such a case counts as {@code RUINED}. A master that still leads
- * must have every acknowledged write in its copy, and the next start must refuse the store.
- *
  * <p>With {@code -Dio.pairs}, a second call fails while the master handles the first. The native
  * engine is known to fail some of those cases, so choose others with {@code -Dio.setUps}.
  *

@@ -28,15 +28,6 @@ record Disk(Path home) {
     return end;
   }
 
-  /**
-   * After a failed edit of its manifest, the engine looks for it there, and logs if it finds it.
-   */
-  boolean nativeEngineHasGivenUpAnEdit() throws IOException {
-    List<String> log = Files.readAllLines(levelDb().resolve("LOG"));
-    return log.stream().filter(it -> it.contains("MANIFEST write: ")).count()
-        > log.stream().filter(it -> it.contains("MANIFEST contains log record")).count();
-  }
-
   void beginTrace() throws IOException {
     Files.createFile(home.resolve("trace"));
   }

@@ -2,7 +2,6 @@ package io.registrar.campaign.ioerrors;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.registrar.Registrar;
 import io.registrar.campaign.ioerrors.Verdict.Outcome;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
@@ -15,7 +14,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -63,17 +61,9 @@ final class Trial {
     try (masters) {
       if (strike(lingerSeconds)) {
         outcome = fault.site().phase() == Phase.CLOSE ? Outcome.CLOSED : judgeTheMaster();
-        Optional<String> spinning = Remains.spinningThreads();
-        Optional<Registry> copy = masters.leader().map(Registrar::registry);
+        Remains.spinningThreads().ifPresent(violations::add);
         masters.close();
         judgeTheNextStart();
-        if (isRuinedByTheNativeEngine()) {
-          // The manual promises no more than that refusal, and a whole copy while the master leads.
-          outcome = Outcome.RUINED;
-          violations.clear();
-          copy.ifPresent(it -> violations.addAll(masters.ledger().contradictions(it)));
-        }
-        spinning.ifPresent(violations::add);
       }
     }
     Remains.threads().ifPresent(violations::add);
@@ -227,17 +217,6 @@ final class Trial {
     } catch (UnavailableException e) {
       violations.add("the next start cannot read: " + e);
     }
-  }
-
-  /**
-   * The defect that docs/leveldb.md names first: the engine takes an edit of its manifest for
-   * unwritten, and deletes a table that the edit names. The next start must refuse the store.
-   */
-  private boolean isRuinedByTheNativeEngine() throws IOException {
-    return fault.site().setUp() == SetUp.NATIVE
-        && masters.first().ended().isDone()
-        && masters.first().ended().join().explanation().contains(".sst is missing; MANIFEST-")
-        && disk.nativeEngineHasGivenUpAnEdit();
   }
 
   private void addUnderDoubt(String violation) {

@@ -15,8 +15,6 @@ record Verdict(Case tried, Outcome outcome, int failedCalls, String violations) 
     /** The fault struck while it closed. */
     CLOSED,
     STUCK,
-    /** The known defect of LevelDB's native engine has ruined the store. */
-    RUINED,
     /** It was only late, or lost its lease, and the machine was overloaded. */
     TOO_BUSY
   }
