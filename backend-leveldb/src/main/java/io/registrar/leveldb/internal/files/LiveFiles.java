@@ -6,12 +6,10 @@ import static java.nio.file.StandardOpenOption.READ;
 import io.registrar.internal.base.disk.OpenedDirectory;
 import io.registrar.internal.base.disk.Presence;
 import io.registrar.leveldb.internal.files.ByteCursor.MalformedException;
-import io.registrar.leveldb.internal.javaengine.JavaEngineFileNames;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds a file that the store needs, and that somebody has deleted. It follows the manifest, so it
  * works on both engines: they create a file before the manifest names it, and delete it only after
- * the manifest has dropped it. Thread-safe.
+ * the manifest has dropped it, except for {@link AbandonedEdits}. Thread-safe.
  */
 public final class LiveFiles {
   private static final Logger LOG = LoggerFactory.getLogger(LiveFiles.class);
@@ -71,10 +69,22 @@ public final class LiveFiles {
     for (String name : unseen) {
       // The manifest is read last, because the engine may just have replaced the file.
       if (isGone(name) && needed(manifestName).contains(name)) {
-        return Optional.of(directory.resolve(name));
+        return unlessAbandoned(name, manifestName);
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<Path> unlessAbandoned(String name, String edits)
+      throws IOException, MalformedException {
+    LogRecords all = LogRecords.read(opened.files().read(edits));
+    Set<String> files = Set.copyOf(opened.files().names());
+    if (AbandonedEdits.find(directory.resolve(edits), all.records(), files).isPresent()) {
+      return Optional.empty();
+    }
+    // After another edit, the listing may lack files that the engine has just replaced.
+    readNewEdits(edits);
+    return bytesRead == all.validBytes() ? Optional.of(directory.resolve(name)) : lastAnswer;
   }
 
   private boolean isGone(String name) throws IOException {
@@ -84,12 +94,7 @@ public final class LiveFiles {
   /** A newer log is named as soon as its predecessor has become a table. */
   private List<String> needed(String edits) throws IOException, MalformedException {
     readNewEdits(edits);
-    List<String> names = new ArrayList<>();
-    if (manifest.isComplete()) {
-      names.add(JavaEngineFileNames.logFileName(manifest.logNumber()));
-      manifest.tables().keySet().forEach(it -> names.add(JavaEngineFileNames.tableFileName(it)));
-    }
-    return names;
+    return manifest.files();
   }
 
   /** A manifest grows for as long as the store is open, so each edit is read once. */

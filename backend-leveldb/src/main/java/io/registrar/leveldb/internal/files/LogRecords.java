@@ -2,6 +2,7 @@ package io.registrar.leveldb.internal.files;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +16,7 @@ final class LogRecords {
   private static final int FRAGMENT_HEADER = 7;
   private static final int FULL = 1;
   private static final int FIRST = 2;
+  private static final int MIDDLE = 3;
   private static final int LAST = 4;
 
   private final byte[] file;
@@ -37,6 +39,30 @@ final class LogRecords {
     LogRecords records = new LogRecords(file, from);
     while (records.readOne()) {}
     return records;
+  }
+
+  /** Returns a file that holds these records. */
+  static byte[] write(List<byte[]> records) {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    for (byte[] record : records) {
+      int from = 0;
+      for (boolean first = true; first || from < record.length; first = false) {
+        int left = BLOCK - file.size() % BLOCK;
+        if (left < FRAGMENT_HEADER) {
+          file.writeBytes(new byte[left]);
+          left = BLOCK;
+        }
+        int length = Math.min(record.length - from, left - FRAGMENT_HEADER);
+        boolean last = from + length == record.length;
+        int type = first ? (last ? FULL : FIRST) : (last ? LAST : MIDDLE);
+        var fragment = ByteBuffer.allocate(FRAGMENT_HEADER + length).order(ByteOrder.LITTLE_ENDIAN);
+        fragment.putInt(0).putShort((short) length).put((byte) type).put(record, from, length);
+        fragment.putInt(0, LevelDbChecksum.masked(fragment.array(), 6, 1 + length));
+        file.writeBytes(fragment.array());
+        from += length;
+      }
+    }
+    return file.toByteArray();
   }
 
   /** The complete records, from the start of the file. */

@@ -1,57 +1,36 @@
 package io.registrar.leveldb.internal.files;
 
 import io.registrar.leveldb.internal.files.ByteCursor.MalformedException;
+import io.registrar.leveldb.internal.javaengine.JavaEngineFileNames;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The database's files and counters, obtained by replaying the edits in LevelDB's manifest. */
 final class Manifest {
-  private static final int COMPARATOR = 1;
-  private static final int LOG_NUMBER = 2;
-  private static final int NEXT_FILE_NUMBER = 3;
-  private static final int LAST_SEQUENCE = 4;
-  private static final int COMPACT_POINTER = 5;
-  private static final int DELETED_FILE = 6;
-  private static final int NEW_FILE = 7;
-  private static final int PREVIOUS_LOG_NUMBER = 9;
-
   private final TreeMap<Long, Long> tables = new TreeMap<>();
   private boolean named;
   private long logNumber = -1;
   private long previousLogNumber;
   private long lastSequence;
 
-  void apply(byte[] edit) throws MalformedException {
-    ByteCursor in = new ByteCursor(edit, 0, edit.length);
-    while (in.hasMore()) {
-      int tag = (int) in.varint();
-      switch (tag) {
-        case COMPARATOR -> {
-          in.skipString();
-          named = true;
-        }
-        case LOG_NUMBER -> logNumber = in.varint();
-        case NEXT_FILE_NUMBER -> in.varint();
-        case LAST_SEQUENCE -> lastSequence = in.varint();
-        case COMPACT_POINTER -> {
-          in.varint();
-          in.skipString();
-        }
-        case DELETED_FILE -> {
-          in.varint();
-          tables.remove(in.varint());
-        }
-        case NEW_FILE -> {
-          in.varint();
-          long number = in.varint();
-          tables.put(number, in.varint());
-          in.skipString();
-          in.skipString();
-        }
-        case PREVIOUS_LOG_NUMBER -> previousLogNumber = in.varint();
-        default -> throw new MalformedException("an edit of the unknown kind " + tag);
-      }
+  static Manifest of(List<byte[]> records) throws MalformedException {
+    Manifest manifest = new Manifest();
+    for (byte[] record : records) {
+      manifest.apply(record);
     }
+    return manifest;
+  }
+
+  void apply(byte[] record) throws MalformedException {
+    ManifestEdit edit = ManifestEdit.parse(record);
+    named |= edit.named();
+    logNumber = edit.logNumber().orElse(logNumber);
+    previousLogNumber = edit.previousLogNumber().orElse(previousLogNumber);
+    lastSequence = edit.lastSequence().orElse(lastSequence);
+    edit.deleted().forEach(place -> tables.remove(place.table()));
+    tables.putAll(edit.added());
   }
 
   /** Whether it suffices to open a database; false if the start of the file is corrupt. */
@@ -62,6 +41,16 @@ final class Manifest {
   /** The tables in use: number and size in bytes. */
   SortedMap<Long, Long> tables() {
     return tables;
+  }
+
+  /** The names of the oldest log and of the tables in use; none unless it is complete. */
+  List<String> files() {
+    List<String> names = new ArrayList<>();
+    if (isComplete()) {
+      names.add(JavaEngineFileNames.logFileName(logNumber));
+      tables.keySet().forEach(it -> names.add(JavaEngineFileNames.tableFileName(it)));
+    }
+    return names;
   }
 
   /** The log number of the last edit that set one. */

@@ -1,5 +1,7 @@
 package io.registrar.leveldb.internal.files;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.registrar.internal.base.disk.Denials;
 import io.registrar.internal.base.disk.FileErrors;
 import io.registrar.internal.base.disk.Presence;
@@ -15,7 +17,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +54,9 @@ public final class StoreCheck {
 
   /** The tables that lack their {@link TablePadding}, which {@link #padTables} adds. */
   private final List<Path> unpadded = new ArrayList<>();
+
+  /** What {@link #repair} removes from the manifest. */
+  private Optional<AbandonedEdits> abandoned = Optional.empty();
 
   /**
    * Whether the store is new or its creation unfinished, so that {@link #repair} deletes the
@@ -144,7 +151,7 @@ public final class StoreCheck {
 
   /** See {@link SkippedLogs}. */
   public void restoreLogs() throws IOException {
-    TreeMap<Long, Path> present = logs();
+    TreeMap<Long, Path> present = logs(StoreFiles.list(directory));
     SkippedLogs.restore(directory, logContents, present.isEmpty() ? 1 : present.lastKey() + 1);
   }
 
@@ -153,7 +160,10 @@ public final class StoreCheck {
     return tails.stream().filter(Tail::broken).map(Tail::file).toList();
   }
 
-  /** Prepares the files for LevelDB: truncates each log after its last complete record. */
+  /**
+   * Prepares the files for LevelDB: truncates each log after its last complete record, and removes
+   * the {@link AbandonedEdits}.
+   */
   public void repair() throws IOException {
     if (leftovers) {
       deleteLeftovers();
@@ -165,6 +175,9 @@ public final class StoreCheck {
       } catch (IOException e) {
         throw FileErrors.named(tail.file(), e);
       }
+    }
+    if (abandoned.isPresent()) {
+      abandoned.get().remove();
     }
   }
 
@@ -213,14 +226,15 @@ public final class StoreCheck {
     if (!Presence.exists(manifestFile)) {
       throw damaged(current, "names " + manifestFile.getFileName() + ", which does not exist");
     }
-    Manifest manifest = readManifest(manifestFile);
+    List<Path> files = StoreFiles.list(directory);
+    Manifest manifest = readManifest(manifestFile, files);
     for (Map.Entry<Long, Long> table : manifest.tables().entrySet()) {
       checkTable(table.getKey(), table.getValue(), manifestFile);
       tableBytes += table.getValue();
     }
     lastSequence = manifest.lastSequence();
     Path last = directory.resolve(String.format(Locale.ROOT, "%06d.log", manifest.logNumber()));
-    for (Map.Entry<Long, Path> log : logs().entrySet()) {
+    for (Map.Entry<Long, Path> log : logs(files).entrySet()) {
       if (manifest.needsLog(log.getKey())) {
         olderLog = !logContents.isEmpty();
         last = log.getValue();
@@ -237,13 +251,13 @@ public final class StoreCheck {
     }
   }
 
-  private Manifest readManifest(Path file) throws IOException, DamagedException {
+  private Manifest readManifest(Path file, List<Path> files) throws IOException, DamagedException {
     LogRecords records = read(file);
-    Manifest manifest = new Manifest();
+    Set<String> names = files.stream().map(it -> it.getFileName().toString()).collect(toSet());
+    Manifest manifest;
     try {
-      for (byte[] edit : records.records()) {
-        manifest.apply(edit);
-      }
+      abandoned = AbandonedEdits.find(file, records.records(), names);
+      manifest = Manifest.of(abandoned.map(AbandonedEdits::others).orElse(records.records()));
     } catch (MalformedException e) {
       throw damaged(file, "is damaged: it has " + e.getMessage());
     }
@@ -320,9 +334,9 @@ public final class StoreCheck {
     return records;
   }
 
-  private TreeMap<Long, Path> logs() throws IOException {
+  private static TreeMap<Long, Path> logs(List<Path> files) {
     TreeMap<Long, Path> logs = new TreeMap<>();
-    for (Path file : StoreFiles.list(directory)) {
+    for (Path file : files) {
       Matcher name = LOG_FILE.matcher(file.getFileName().toString());
       if (name.matches()) {
         logs.put(Long.parseLong(name.group(1)), file);
