@@ -22,6 +22,9 @@ import org.springframework.http.MediaType;
  * application without the servlet API must be able to load when it stops.
  */
 final class FilterBeans {
+  /** Boot's default. Its constant is in a module that an application need not have. */
+  private static final int SECURITY_ORDER = -100;
+
   /** Registers a filter ahead of all that are merely {@code Ordered}, whatever their order. */
   static final class First extends FilterRegistrationBean<Filter> implements PriorityOrdered {
     First(Filter filter, int place) {
@@ -59,6 +62,16 @@ final class FilterBeans {
             chain.doFilter(DetachedSession.keepDetached(request), response);
     var registration = new First(filter, 2);
     registration.setDispatcherTypes(EnumSet.complementOf(EnumSet.of(DispatcherType.REQUEST)));
+    return registration;
+  }
+
+  @Bean
+  FilterRegistrationBean<Filter> registrarTrustFilter(Environment settings) {
+    int security = settings.getProperty("spring.security.filter.order", int.class, SECURITY_ORDER);
+    var registration =
+        new FilterRegistrationBean<Filter>(new TrustFilter(new ProxyHeaders(settings)));
+    registration.setOrder(Math.max(security, Ordered.HIGHEST_PRECEDENCE + 1) - 1);
+    registration.setDispatcherTypes(DispatcherType.REQUEST);
     return registration;
   }
 

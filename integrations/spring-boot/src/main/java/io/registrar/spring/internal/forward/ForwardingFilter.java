@@ -1,6 +1,5 @@
 package io.registrar.spring.internal.forward;
 
-import io.registrar.spring.internal.Problem;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -13,12 +12,6 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /** After all other filters, serves a writing request here or hands it to the {@link Forwarder}. */
 final class ForwardingFilter extends OncePerRequestFilter {
-  private static final Problem TRUSTED_TOO_MUCH =
-      Problem.unchanged(
-          421,
-          "The leader believed a proxy's header because it came through a standby, which did not"
-              + " believe it. Send the request without that header, or to the leader.");
-
   private final WriteGate gate;
   private final ExemptPaths exempt;
   private final Forwarder forwarder;
@@ -60,7 +53,7 @@ final class ForwardingFilter extends OncePerRequestFilter {
     if (LeadQuestion.wasForwarded(request)) { // one hop
       if (proxyHeaders.gainedTrust(request)) {
         gate.expectOneLess();
-        TRUSTED_TOO_MUCH.send(response);
+        ProxyHeaders.TRUSTED_TOO_MUCH.send(response);
       } else if (gate.enterInvited()) {
         return true;
       } else {

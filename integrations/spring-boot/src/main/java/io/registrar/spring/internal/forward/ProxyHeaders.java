@@ -1,5 +1,6 @@
 package io.registrar.spring.internal.forward;
 
+import io.registrar.spring.internal.Problem;
 import io.registrar.spring.internal.WebAddress;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Arrays;
@@ -18,9 +19,16 @@ import org.springframework.util.StringUtils;
  * trust. If Tomcat decides which proxies to trust, the standby strips the headers that Tomcat
  * ignored. To cover other mechanisms, it sends the {@link Origin} that it resolved, and the leader
  * refuses the request if it has honoured a header that the standby ignored. Forging that origin can
- * only get a request refused.
+ * only get a request refused. A second origin follows it: the one that the security filters saw.
  */
 final class ProxyHeaders {
+  static final Problem TRUSTED_TOO_MUCH =
+      Problem.unchanged(
+          421,
+          "The leader believed a proxy's header because it came through a standby, which did not"
+              + " believe it. Send the request without that header, or to the leader.");
+
+  private static final String BEFORE_SECURITY = Origin.class.getName();
   private static final String BELIEVED = "Registrar-Origin";
   private static final String SOURCES = "X-Forwarded-For";
   private static final String ANY_CLIENT = "*";
@@ -72,15 +80,42 @@ final class ProxyHeaders {
     }
     toSend.removeHeaders(BELIEVED);
     if (!names.isEmpty()) {
-      // A filter that counts hops sees one more on the leader, and resolves a different client.
-      boolean counted = !believed.client().equals(original.getRemoteAddr());
-      Origin told = counted ? believed.withClient(ANY_CLIENT) : believed;
-      toSend.addHeader(BELIEVED, String.join(",", told.words()));
+      String told = told(believed, original);
+      if (original.getAttribute(BEFORE_SECURITY) instanceof Origin earlier) {
+        told += "," + told(earlier, original);
+      }
+      toSend.addHeader(BELIEVED, told);
     }
+  }
+
+  /** A filter that counts hops sees one more on the leader, and resolves a different client. */
+  private static String told(Origin believed, HttpServletRequest original) {
+    boolean counted = !believed.client().equals(original.getRemoteAddr());
+    return String.join(",", (counted ? believed.withClient(ANY_CLIENT) : believed).words());
+  }
+
+  /** On the standby, notes the origin that the security filters are about to see. */
+  static void noteBeforeSecurity(HttpServletRequest request) {
+    request.setAttribute(BEFORE_SECURITY, Origin.of(request));
   }
 
   /** On the leader, returns whether it has honoured a proxy header that the standby ignored. */
   boolean gainedTrust(HttpServletRequest filtered) {
+    return differsFromTheFirst(1, filtered);
+  }
+
+  /**
+   * As {@link #gainedTrust}, before the security filters. A later filter may change the origin
+   * again, so this is false if the standby has told only its last one.
+   */
+  boolean gainedTrustBeforeSecurity(HttpServletRequest request) {
+    return differsFromTheFirst(2, request);
+  }
+
+  /**
+   * Whether a property is neither plain, nor as in any of so many origins that the standby told.
+   */
+  private boolean differsFromTheFirst(int origins, HttpServletRequest filtered) {
     HttpServletRequest original = Arrival.unwrapped(filtered);
     String told = original.getHeader(BELIEVED);
     if (told == null) {
@@ -89,9 +124,13 @@ final class ProxyHeaders {
     List<String> there = List.of(told.split(",", -1));
     List<String> here = Origin.of(filtered).words();
     List<String> plain = Origin.plain(original, cameOverTls(original) ? "https" : "http").words();
-    return IntStream.range(0, Math.min(here.size(), there.size()))
-        .filter(at -> !there.get(at).equals(ANY_CLIENT))
-        .anyMatch(at -> !here.get(at).equals(there.get(at)) && !here.get(at).equals(plain.get(at)));
+    return IntStream.range(0, Math.min(here.size(), there.size() - (origins - 1) * here.size()))
+        .filter(at -> !here.get(at).equals(plain.get(at)))
+        .anyMatch(
+            at ->
+                IntStream.range(0, origins)
+                    .mapToObj(origin -> there.get(origin * here.size() + at))
+                    .noneMatch(word -> word.equals(ANY_CLIENT) || word.equals(here.get(at))));
   }
 
   private boolean isOfProxy(String name) {

@@ -2,6 +2,7 @@ package io.registrar.spring.internal.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.time.Duration;
@@ -92,6 +93,24 @@ class StarterProxyHeadersTest {
     assertThat(atTheLeader(request, believing(claim))).isEqualTo(421);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"scheme", "secure", "host", "port", "prefix", "client"})
+  void theLeadersSecurityFiltersSeeOnlyWhatTheStandbyBelieved(String claim) throws Exception {
+    request.addHeader("Forwarded", "claimed");
+    HttpServletRequest believed = believing(claim);
+    assertThat(beforeSecurity(request, believed)).as("a standby of 2.0.0").isEqualTo(200);
+
+    ProxyHeaders.noteBeforeSecurity(believed);
+    assertThat(beforeSecurity(believed, believed)).isEqualTo(200);
+    assertThat(beforeSecurity(request, believed)).as("a later filter undoes it").isEqualTo(200);
+    assertThat(atTheLeader(request, believed)).as("on the standby alone").isEqualTo(421);
+
+    ProxyHeaders.noteBeforeSecurity(request);
+    assertThat(beforeSecurity(request, request)).isEqualTo(200);
+    assertThat(beforeSecurity(believed, believed)).as("a filter has moved").isEqualTo(200);
+    assertThat(beforeSecurity(request, believed)).isEqualTo(421);
+  }
+
   @Test
   void eitherTheSettingsOrTheConnectionShowTls() {
     var serving = new ProxyHeaders(new MockEnvironment().withProperty("server.ssl.bundle", "web"));
@@ -103,18 +122,28 @@ class StarterProxyHeadersTest {
 
   private int atTheLeader(HttpServletRequest onStandby, HttpServletRequest onLeader)
       throws Exception {
+    try (var context = new GenericApplicationContext()) {
+      context.refresh();
+      var gate = new WriteGate(() -> true, Duration.ZERO, Duration.ZERO);
+      var last = new ForwardingFilter(gate, new ExemptPaths(List.of(), context), null, headers);
+      return status(last, onStandby, onLeader);
+    }
+  }
+
+  private int beforeSecurity(HttpServletRequest onStandby, HttpServletRequest onLeader)
+      throws Exception {
+    return status(new TrustFilter(headers), onStandby, onLeader);
+  }
+
+  private int status(Filter filter, HttpServletRequest onStandby, HttpServletRequest onLeader)
+      throws Exception {
     List<String> told = sent(ORIGIN, onStandby);
     request.removeHeader(ORIGIN);
     request.addHeader(ORIGIN, told);
     request.addHeader(LeadQuestion.HEADER, LeadQuestion.FORWARDED);
     var response = new MockHttpServletResponse();
     var application = new MockFilterChain();
-    try (var context = new GenericApplicationContext()) {
-      context.refresh();
-      var gate = new WriteGate(() -> true, Duration.ZERO, Duration.ZERO);
-      new ForwardingFilter(gate, new ExemptPaths(List.of(), context), null, headers)
-          .doFilter(onLeader, response, application);
-    }
+    filter.doFilter(onLeader, response, application);
     assertThat(application.getRequest() != null)
         .as("served")
         .isEqualTo(response.getStatus() == 200);
