@@ -74,6 +74,29 @@ class AbandonedEditsTest {
     assertThat(records()).containsExactlyElementsOf(records);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"java", "native"})
+  void noEditOfASoundEnginePassesForAbandoned(String engine) throws Exception {
+    TestStores.smallStore(work);
+    try (Storage storage = TestStores.open(work, "registry", engine);
+        StorageSession session = TestStores.acquire(storage)) {
+      for (int i = 0; i < 60; i++) {
+        session.commit(TestStores.put("large " + i % 20, "x".repeat(1 << 20)), SOON);
+      }
+    }
+    List<byte[]> records = records();
+    assertThat(records).hasSizeGreaterThan(10);
+    for (int end = 2; end <= records.size(); end++) {
+      List<byte[]> then = records.subList(0, end);
+      Manifest manifest = Manifest.of(then);
+      for (long table : manifest.tables().keySet()) {
+        Set<String> files = new HashSet<>(manifest.files());
+        files.remove(JavaEngineFileNames.tableFileName(table));
+        assertThat(AbandonedEdits.find(work, then, files)).isEmpty();
+      }
+    }
+  }
+
   @Test
   void whatRemainsHoldsEveryWriteOnceWhicheverFileIsDeleted() throws Exception {
     long first = ThisRun.seed(1);
