@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +48,6 @@ class MovedServerTest {
       Security.setProperty("networkaddress.cache.negative.ttl", "0");
       String url = "zk://" + given[0] + ",lone.test:" + given[1] + "/m";
       name();
-      // A new JVM computes for two seconds as it loads the client, and may get a tenth of a core.
-      Registries.open("zk://" + given[0] + "/first", Map.of(), TIMEOUT.multipliedBy(3)).close();
       try (Storage storage = Registries.open(url)) {
         name("127.0.0.1");
         Deadline.after(TIMEOUT).await("a warning", () -> !storage.warnings().isEmpty());
