@@ -104,7 +104,10 @@ record Life(SetUp setUp, Masters masters, Disk disk) {
   private void requireAWrite() {
     if (!Waits.within(START_SECONDS, masters::write)) {
       throw new IllegalStateException(
-          "nobody writes on a sound disk: " + masters.ledger().lastFailure());
+          "nobody writes on a sound disk: "
+              + masters.standings()
+              + ", the last failed write: "
+              + masters.ledger().lastFailure());
     }
   }
 }

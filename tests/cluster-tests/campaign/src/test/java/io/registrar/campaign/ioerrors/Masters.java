@@ -94,6 +94,13 @@ final class Masters implements AutoCloseable {
     return running.values().stream().flatMap(it -> it.registrar().stream()).findFirst();
   }
 
+  /** Why each master has ended, or else its health. */
+  List<String> standings() {
+    return running.values().stream()
+        .map(it -> it.ended().isDone() ? it.ended().join().explanation() : it.health().toString())
+        .toList();
+  }
+
   Ledger ledger() {
     return ledger;
   }

@@ -35,7 +35,9 @@ record Verdict(Case tried, Outcome outcome, int failedCalls, String violations) 
 
   @Override
   public String toString() {
-    return outcome
+    return tried
+        + " is "
+        + outcome
         + ": "
         + violations
         + "\n  To replay it: bin/test cluster-tests/campaign IoErrorsTest -Dio.case='"
