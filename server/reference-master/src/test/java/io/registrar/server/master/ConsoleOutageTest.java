@@ -87,7 +87,8 @@ class ConsoleOutageTest {
         .doesNotContain("The leader is at", "no copy", "unreachable");
 
     second.close();
-    assertThat(open(member(1), "overview", "Last backup"))
+    // A commit that lacks its majority can keep the second's files open beyond its close.
+    assertThat(open(member(masters.indexOf(first) + 1), "overview", "Last backup"))
         .contains("unknown, since this master has no copy", "It has no copy of the records")
         .doesNotContain("none yet", "no records", "No entries");
   }
