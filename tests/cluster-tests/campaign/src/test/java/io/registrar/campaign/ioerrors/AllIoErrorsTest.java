@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>With {@code -Dio.pairs}, a second call fails while the master handles the first. The native
  * engine is known to fail some of those cases, so choose others with {@code -Dio.setUps}.
  *
- * <p>{@code -Dio.atOnce} sets how many cases run side by side (24). The library cannot fail a store
+ * <p>{@code -Dio.atOnce} sets how many cases run side by side (32). The library cannot fail a store
  * into mapped memory, {@code fstat}, or the {@code fread} of native LevelDB. It fails a {@code
  * close} only if the file was open for writing. No case has a power loss after an error.
  */

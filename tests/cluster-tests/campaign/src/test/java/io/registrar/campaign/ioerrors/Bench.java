@@ -91,8 +91,10 @@ final class Bench {
   private List<String> run(Lives.Job job, List<String> lines) throws IOException {
     Path file = Files.write(root.resolve("lives"), lines);
     List<String> options = new ArrayList<>();
-    options.addAll(
-        List.of("-Xmx3g", "-Xmn256m", "-Dio.atOnce=" + Integer.getInteger("io.atOnce", 24)));
+    options.addAll(List.of("-Xmx3g", "-Xmn256m", "-XX:+UseTransparentHugePages"));
+    options.add("-XX:TieredStopAtLevel=4"); // only the optimizing compiler hashes in hardware
+    // The sample shares the machine with other tests, and its first lives start in a cold JVM.
+    options.add("-Dio.atOnce=" + Integer.getInteger("io.atOnce", job == Lives.Job.INSIST ? 8 : 32));
     if (lines.size() > 1) { // the logs of many lives cannot be told apart
       options.add("-Dlogback.configurationFile=logback-off.xml");
     }

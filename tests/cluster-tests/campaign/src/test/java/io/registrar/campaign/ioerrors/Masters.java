@@ -78,10 +78,16 @@ final class Masters implements AutoCloseable {
       case NATIVE, JAVA -> Map.of("leveldb_engine", setUp.name().toLowerCase(Locale.ROOT));
       case LISTENING, LEADER, FOLLOWER ->
           Map.of(
-              "log_replica_id", Integer.toString(id),
-              "log_members", members.toString(),
+              "log_replica_id",
+              Integer.toString(id),
+              "log_members",
+              members.toString(),
               // Longer than usual, so that a busy machine ends no term.
-              "log_election_timeout", "3secs");
+              "log_election_timeout",
+              "3secs",
+              // At the usual pace, dozens of idle replicas take much of the processors' time.
+              "log_heartbeat_interval",
+              "300ms");
     };
   }
 
