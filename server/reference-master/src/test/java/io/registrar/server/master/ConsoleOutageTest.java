@@ -214,7 +214,6 @@ class ConsoleOutageTest {
             + IntStream.range(0, 3)
                 .mapToObj(n -> (n + 1) + "@" + members.get(n))
                 .collect(Collectors.joining(",")),
-        "--log_election_timeout=3secs", // so that a busy machine ends no term
         "--log_auto_initialize=true");
   }
 
