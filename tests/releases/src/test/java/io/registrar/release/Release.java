@@ -38,7 +38,8 @@ public enum Release {
   V1_8_0("6732dc1"),
   V1_9_0("cd87239"),
   V1_10_0("d7e5e62"),
-  V2_0_0("06625b9");
+  V2_0_0("06625b9"),
+  V2_1_0("0b17927");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 

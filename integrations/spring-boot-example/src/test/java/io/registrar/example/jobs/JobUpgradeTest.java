@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class JobUpgradeTest {
-  private static final String COMMIT = "06625b9";
-  private static final String OLD = "2.0.0";
+  private static final String COMMIT = "0b17927";
+  private static final String OLD = "2.1.0";
   private static final String NEW = "today";
   private static final String LOCKS = "registrar-lock";
   private static final List<String> NEW_KINDS =
