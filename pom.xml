@@ -43,7 +43,7 @@
 
   <properties>
     <!-- The version of every module. -->
-    <revision>2.1.0</revision>
+    <revision>2.2.0-SNAPSHOT</revision>
 
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
