@@ -3,7 +3,7 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.internal.registrar.header.RegistryHeader;
+import io.registrar.internal.base.backend.NoRecord;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Records;
@@ -63,8 +63,7 @@ class HeadLookupTest {
   void aForeignHeaderIsRefusedBeforeFencing() throws Exception {
     try (StorageSession session = storage.acquire("another program", Floor.NONE, TIMEOUT)) {
       session.snapshot().close();
-      session.commit(
-          Batch.of(Header.of(new byte[] {1})).delete(RegistryHeader.NO_RECORD).build(), TIMEOUT);
+      session.commit(Batch.of(Header.of(new byte[] {1})).delete(NoRecord.KEY).build(), TIMEOUT);
       assertThatThrownBy(() -> Registrar.recover(storage, options))
           .isInstanceOf(RecoveryException.class);
       assertThat(storage.readHead(TIMEOUT).epoch()).isEqualTo(session.epoch());

@@ -89,6 +89,7 @@ public final class RuleCatalogue {
 
   private static Map<String, String> untested() {
     Map<String, String> reasons = new TreeMap<>();
+    reasons.put("11 offerCopies", "needs damage while a session is open");
     reasons.put("11 MembershipAdmin", "needs control over the storage's members");
     reasons.put("11 Storage.membershipAdmin", "needs control over the storage's members");
     reasons.put("6.1 Election.failIfReopeningIsDue", "needs an engine that has failed for good");

@@ -53,6 +53,7 @@ final class Script {
       case "restart" -> site.start();
       case "wipe" -> site.wipe();
       case "lose" -> site.lose();
+      case "rot" -> site.rot();
       case "backup" -> site.backUp();
       case "setback" -> site.setBack();
       case "slow" -> site.syncing(Site.Syncing.BY_HAND);

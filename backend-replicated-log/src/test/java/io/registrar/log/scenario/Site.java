@@ -40,6 +40,7 @@ final class Site {
   private Optional<EnsembleId> witness = Optional.empty();
   private Syncing syncing = Syncing.AT_ONCE;
   private long toSync;
+  private Position rotten = Position.ZERO;
   private final SortedMap<Position, Entry> log = new TreeMap<>();
   private long epoch;
   private long version;
@@ -108,12 +109,18 @@ final class Site {
   void wipe() {
     crash();
     disk = new Disk();
+    rotten = Position.ZERO;
   }
 
   /** The store has found damage at its start, and was set aside; the witness beside it is there. */
   void lose() {
     wipe();
     damage = Damage.lost(witness);
+  }
+
+  /** Loads of what is chosen by now fail from now on. */
+  void rot() {
+    rotten = replica().chosen();
   }
 
   void backUp() {
@@ -180,7 +187,8 @@ final class Site {
       }
     }
     for (Output.Load load : output.load()) {
-      List<Entry> entries = disk.entries(load.from(), load.through());
+      List<Entry> entries =
+          load.from().isAfter(rotten) ? disk.entries(load.from(), load.through()) : List.of();
       give(new Input.Loaded(load, cut(entries, load.most())));
     }
   }

@@ -26,11 +26,13 @@ final class Disk {
   private static final class Segment {
     final List<byte[]> records = new ArrayList<>();
     long highest;
+    boolean rotten;
 
     Segment copy() {
       Segment copy = new Segment();
       copy.records.addAll(records);
       copy.highest = highest;
+      copy.rotten = rotten;
       return copy;
     }
   }
@@ -38,7 +40,6 @@ final class Disk {
   private final Deque<Batch> waiting = new ArrayDeque<>();
   private List<Segment> segments = new ArrayList<>(List.of(new Segment()));
   private int sinceCheckpoint;
-  private boolean rotten;
 
   /** Appends what one step asks for. Nothing of it is durable yet. */
   void append(long sequence, List<DurableRecord> records) {
@@ -160,23 +161,26 @@ final class Disk {
     waiting.clear();
     segments = new ArrayList<>(List.of(new Segment()));
     sinceCheckpoint = 0;
-    rotten = false;
   }
 
-  /** A durable record is altered. The store will notice when it reads. */
+  /** A record of the newest segment is altered. The damage goes when that segment is deleted. */
   void rot() {
-    rotten = true;
+    segments.get(segments.size() - 1).rotten = true;
   }
 
   boolean isRotten() {
-    return rotten;
+    return segments.stream().anyMatch(segment -> segment.rotten);
+  }
+
+  /** Whether a read from this position on meets the damage. */
+  boolean spoils(long from) {
+    return segments.stream().anyMatch(segment -> segment.rotten && segment.highest >= from);
   }
 
   /** The durable part of this disk, on another one. */
   Disk copy() {
     Disk copy = new Disk();
     copy.segments = new ArrayList<>(segments.stream().map(Segment::copy).toList());
-    copy.rotten = rotten;
     return copy;
   }
 }

@@ -401,8 +401,9 @@ final class Host {
   }
 
   private void load(Output.Load load) {
-    if (disk.isRotten()) {
-      step(new Input.Damaged());
+    if (disk.spoils(load.from().value())) {
+      world.tally("failed load");
+      step(new Input.Loaded(load, List.of()));
       return;
     }
     List<Entry> entries = store.read(load);

@@ -15,8 +15,8 @@ enum Verb {
   /** The process dies and its disk is emptied. */
   WIPE(Kind.FAULT),
   /**
-   * A bit of one durable record flips; it shows at the next start. The argument chooses the record,
-   * from the newest backwards.
+   * A bit of one durable record flips; loads from its segment fail, and a start sets the disk
+   * aside.
    */
   ROT(Kind.FAULT),
   /** The disk is copied, for a later {@link #RESTORE_COPY} or {@link #START_TWIN}. */

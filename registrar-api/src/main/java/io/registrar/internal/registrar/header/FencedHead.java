@@ -1,5 +1,6 @@
 package io.registrar.internal.registrar.header;
 
+import io.registrar.internal.base.backend.NoRecord;
 import io.registrar.record.Records;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
@@ -61,7 +62,7 @@ public final class FencedHead implements AutoCloseable {
     Header written =
         header.takenOver(session.epoch(), from).write(RegistryHeader.unknownFields(head.header()));
     snapshot.close();
-    return session.commit(Batch.of(written).delete(RegistryHeader.NO_RECORD).build(), timeout);
+    return session.commit(Batch.of(written).delete(NoRecord.KEY).build(), timeout);
   }
 
   @Override

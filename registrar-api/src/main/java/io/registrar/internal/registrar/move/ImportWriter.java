@@ -1,6 +1,7 @@
 package io.registrar.internal.registrar.move;
 
 import io.registrar.Progress;
+import io.registrar.internal.base.backend.NoRecord;
 import io.registrar.internal.registrar.header.CountAndDigest;
 import io.registrar.internal.registrar.header.RegistryHeader;
 import io.registrar.spi.Batch;
@@ -91,7 +92,7 @@ public final class ImportWriter {
   /** Commits only a header and returns the new version. */
   public long finish(RegistryHeader active) throws StorageException {
     return session.commit(
-        Batch.of(active.write(unknownFields)).delete(RegistryHeader.NO_RECORD).build(), timeout);
+        Batch.of(active.write(unknownFields)).delete(NoRecord.KEY).build(), timeout);
   }
 
   private static IncompatibleException sourceMismatch() {

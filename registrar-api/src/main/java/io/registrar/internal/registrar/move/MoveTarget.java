@@ -3,6 +3,7 @@ package io.registrar.internal.registrar.move;
 import io.registrar.Progress;
 import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
+import io.registrar.internal.base.backend.NoRecord;
 import io.registrar.internal.base.value.Formats;
 import io.registrar.internal.registrar.calls.CallSite;
 import io.registrar.internal.registrar.calls.CallVerdict;
@@ -231,7 +232,7 @@ public final class MoveTarget implements AutoCloseable {
         new RegistryOrigin(source.registry(), epoch, version, RegistryOrigin.Role.MOVED);
     Header header =
         header(origin).as(RegistryState.ACTIVE, "").describing(copied).write(unknownFields);
-    session.commit(Batch.of(header).delete(RegistryHeader.NO_RECORD).build(), timeout);
+    session.commit(Batch.of(header).delete(NoRecord.KEY).build(), timeout);
   }
 
   private RegistryHeader header(RegistryOrigin origin) {

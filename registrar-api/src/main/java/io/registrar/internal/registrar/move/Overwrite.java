@@ -2,6 +2,7 @@ package io.registrar.internal.registrar.move;
 
 import io.registrar.RegistryLoss;
 import io.registrar.RegistryState;
+import io.registrar.internal.base.backend.NoRecord;
 import io.registrar.internal.base.value.Formats;
 import io.registrar.internal.registrar.edit.Tokens;
 import io.registrar.internal.registrar.header.RegistryHeader;
@@ -169,7 +170,7 @@ public record Overwrite(Storage target, String registry, Duration timeout) {
         keys.add(next.get().key());
       }
     }
-    keys.add(RegistryHeader.NO_RECORD); // so that the header commits in any case
+    keys.add(NoRecord.KEY); // so that the header commits in any case
     for (int from = 0; from < keys.size(); from += DELETED_AT_ONCE) {
       Batch.Builder batch = Batch.of(header);
       keys.subList(from, Math.min(keys.size(), from + DELETED_AT_ONCE)).forEach(batch::delete);

@@ -50,7 +50,7 @@ public record Output(
 
   /**
    * Asks the runtime to read chosen entries from its store, for a peer that is catching up.
-   * Answered by {@link Input.Loaded} or {@link Input.Damaged}; at most one is outstanding per peer.
+   * Answered by {@link Input.Loaded}, also if the read fails; at most one is outstanding per peer.
    *
    * @param to the receiving peer
    * @param from the first position
