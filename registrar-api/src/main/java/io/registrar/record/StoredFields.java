@@ -25,6 +25,15 @@ public final class StoredFields {
     return codec instanceof JsonCodec<?> json ? json.collapsedSetIn(readable) : Optional.empty();
   }
 
+  /**
+   * Whether the value, which was read from these bytes, lacks one of their fields. That of a
+   * computed getter is never read, but is written again, and so is not lost.
+   */
+  public static <V> boolean areLostIn(JsonCodec<V> codec, V value, byte[] stored) {
+    return !areKnownTo(codec, stored)
+        && codec.overlookedIn(stored, codec.encode(value, null)).isPresent();
+  }
+
   /** Whether a {@link JsonCodec} has a name or an alias for each. True for any other codec. */
   public static boolean areKnownTo(Codec<?> codec, byte[] stored) {
     return !(codec instanceof JsonCodec)

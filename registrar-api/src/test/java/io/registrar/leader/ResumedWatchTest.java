@@ -9,6 +9,7 @@ import io.registrar.internal.elector.view.ElectorView;
 import io.registrar.internal.elector.view.Resumption;
 import io.registrar.internal.registrar.watch.WatchPosition;
 import io.registrar.memory.SharedMemory;
+import io.registrar.record.Migration;
 import io.registrar.record.RecordType;
 import io.registrar.watch.Watch;
 import io.registrar.watch.Watch.Event;
@@ -221,6 +222,29 @@ class ResumedWatchTest {
         .atMost(LONG)
         .until(() -> !events.isEmpty() || watch.trouble().orElse("").contains("is behind"));
     assertThat(events).isEmpty();
+  }
+
+  @Test
+  void aPendingMigrationIsNoRollback() throws Exception {
+    record Renamed(String id, int holder) {}
+    RecordType<Renamed> renamed = RecordType.json("other", Renamed.class, Renamed::id);
+    put(OTHER, "converted");
+    try (LeaderElector next =
+        LeaderElector.on("memory", work.resolve("3"), memory::open)
+            .types(SHARD, renamed)
+            .migrations(
+                Migration.of(1, "renamed")
+                    .convert(OTHER, renamed, it -> new Renamed(it.id(), it.owner())))
+            .start()) {
+      next.current(LONG);
+      for (List<LeaderElector> way : List.of(List.of(leader, next), List.of(next, leader))) {
+        try (Watch watch = way.get(1).watchAfter(SHARD, positionAt(way.get(0)), events::add)) {
+          Event<Shard> first = next();
+          assertThat(first.reset()).isTrue();
+          assertThat(first.update().wentBack()).isFalse();
+        }
+      }
+    }
   }
 
   private static String positionAt(LeaderElector master) {

@@ -10,6 +10,7 @@ import io.registrar.testing.TestRegistrar;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,37 @@ class CostRatiosTest {
       assertThat(ratio.bytes).isLessThan(1.5);
       assertThat(ratio.time).isLessThan(2);
     }
+  }
+
+  @Test
+  void oneDisplacedElementDoesNotMakeAPutQuadratic() {
+    assertThat(ratio(addHost("a"), addHost("c")).time).isLessThan(3); // all pairs take over 10
+  }
+
+  /** The newer version sorts the second host by its zone, so "a" puts it before the first. */
+  private static IntConsumer addHost(String zone) {
+    record Host(String name, int port) {}
+    record Pool(Set<Host> hosts) {
+      Pool {
+        hosts = Set.copyOf(hosts);
+      }
+    }
+    record Zoned(String name, String zone, int port) {}
+    record ZonedPool(Set<Zoned> hosts) {
+      ZonedPool {
+        hosts = Set.copyOf(hosts);
+      }
+    }
+    RecordType<Pool> older = RecordType.json("pool", Pool.class, any -> "a");
+    Set<Zoned> hosts = new HashSet<>(Set.of(new Zoned("h0", zone, 81)));
+    IntStream.range(0, 1_000).forEach(i -> hosts.add(new Zoned("h" + i, "b", 80)));
+    Records newer =
+        Records.EMPTY.with(
+            RecordType.json("pool", ZonedPool.class, any -> "a"), new ZonedPool(hosts));
+    Records stored = Records.load(newer.stored().toList(), List.of(older));
+    Set<Host> more = new HashSet<>(stored.get(older, "a").orElseThrow().hosts());
+    more.add(new Host("new", 80));
+    return round -> assertThat(stored.with(older, new Pool(more))).isNotSameAs(stored);
   }
 
   @Test

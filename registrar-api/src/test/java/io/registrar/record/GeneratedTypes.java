@@ -156,6 +156,31 @@ final class GeneratedTypes {
   record NullsLeftOut(
       @JsonInclude(content = JsonInclude.Include.NON_NULL) Map<String, @Nullable Long> sparse) {}
 
+  record Computed(String text, long number, @Nullable String note) {
+    public String getShouted() {
+      return text + "!";
+    }
+
+    public boolean isLarge() {
+      return number > 6;
+    }
+
+    @JsonProperty
+    Loose parts() {
+      return new Loose(Map.of(text, List.of(number / 2, number % 2)));
+    }
+  }
+
+  record ComputedWithin(List<Computed> list, Map<String, Computed> map) {
+    public int getCount() {
+      return list.size() + map.size();
+    }
+
+    public Optional<Computed> getFirst() {
+      return list.stream().findFirst();
+    }
+  }
+
   static final List<Class<?>> RECORDS =
       List.of(
           Loose.class,
@@ -181,7 +206,9 @@ final class GeneratedTypes {
           WithBody.class,
           TwiceOptional.class,
           Iterating.class,
-          NullsLeftOut.class);
+          NullsLeftOut.class,
+          Computed.class,
+          ComputedWithin.class);
 
   private GeneratedTypes() {}
 }

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
@@ -171,7 +172,12 @@ final class LogElection implements Election, Succession, AutoCloseable {
   }
 
   private void elected(long ballot) {
-    LOG.info("member {} is elected, under ballot {}", log.status().member().id().value(), ballot);
+    Reports.add(
+        () ->
+            LOG.info(
+                "member {} is elected, under ballot {}",
+                log.status().member().id().value(),
+                ballot));
   }
 
   private void replicaEnded() {

@@ -3,6 +3,7 @@ package io.registrar.log.registry;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -30,6 +31,12 @@ final class Mending {
     this.log = log;
     this.nanos = nanos;
     this.pausedUntil = nanos.getAsLong();
+  }
+
+  static String warningOf(Path distrusted) {
+    return "a read of "
+        + distrusted
+        + " has failed. Do not stop this master until the leader's next checkpoint has replaced it";
   }
 
   /** Notes may be lost, and the leader may change, so this is repeated and goes to all. */

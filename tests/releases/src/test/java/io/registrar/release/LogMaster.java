@@ -46,7 +46,9 @@ public final class LogMaster {
   /** The damage that it has found, and its current records with the length of each. */
   static String report(LeaderElector master) throws Exception {
     String rows =
-        master.current(Duration.ofMinutes(2)).all(ROW).stream()
+        master
+            .current(Duration.ofMinutes(2))
+            .all(ROW)
             .map(row -> row.id() + "=" + row.text().length())
             .sorted()
             .collect(Collectors.joining(" "));

@@ -1,5 +1,6 @@
 package io.registrar.admin.internal.repair;
 
+import io.javalin.http.Context;
 import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
@@ -7,10 +8,12 @@ import io.registrar.RecoveryException;
 import io.registrar.Refusal;
 import io.registrar.RegistrarException;
 import io.registrar.admin.internal.http.NotLeadingException;
+import io.registrar.admin.internal.http.PrivateKinds;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.state.ServedRegistry;
 import io.registrar.internal.elector.standing.Standing;
 import io.registrar.internal.elector.view.ElectorView;
+import io.registrar.record.PrivateKind;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.RecordKey;
@@ -56,19 +59,23 @@ record LeaderlessRepair(ElectorView elector) {
   }
 
   /** Reads without a session, so that a refusal or a dry run needs no election. */
-  Registry read(Predicate<RecordKey> wanted) {
-    return read(elector.lastStorage().orElseThrow(NotLeadingException::new), wanted);
+  Registry read(Context ctx, Predicate<RecordKey> wanted) {
+    return read(ctx, elector.lastStorage().orElseThrow(NotLeadingException::new), wanted);
   }
 
-  static Registry read(Storage storage, Predicate<RecordKey> wanted) {
+  /** Admits the request again, because a master without a copy has not known the private kinds. */
+  static Registry read(Context ctx, Storage storage, Predicate<RecordKey> wanted) {
     try (Snapshot snapshot = storage.read(READ_WITHIN)) {
       List<StoredRecord> needed = new ArrayList<>();
       for (var next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
-        if (wanted.test(next.get().key())) {
+        RecordKey key = next.get().key();
+        if (wanted.test(key) || key.kind().equals(PrivateKind.KIND)) {
           needed.add(next.get());
         }
       }
-      return new Registry(snapshot.version(), snapshot.epoch(), Records.load(needed, List.of()));
+      Records records = Records.load(needed, List.of());
+      PrivateKinds.serving(ctx, PrivateKind.in(records));
+      return new Registry(snapshot.version(), snapshot.epoch(), records);
     } catch (StorageException e) {
       throw new RequestException(
           503, "nothing was changed: the records cannot be read now: " + e.getMessage());

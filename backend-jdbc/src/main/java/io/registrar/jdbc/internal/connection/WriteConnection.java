@@ -60,7 +60,7 @@ public final class WriteConnection {
   public void close() {
     try (BoundedConnection ended = connection;
         SqlRecords.Commits statement = commit) {
-      LOG.debug("closing a write connection");
+      // Both close, even if one fails.
     } catch (SQLException e) {
       LOG.debug("closing a write connection failed: {}", Causes.message(e));
     }

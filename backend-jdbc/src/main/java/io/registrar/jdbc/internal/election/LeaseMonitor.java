@@ -1,6 +1,7 @@
 package io.registrar.jdbc.internal.election;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -46,12 +47,14 @@ public final class LeaseMonitor {
       renewal = Deadline.after(timeout);
     }
     if (renewal.hasPassed()) {
-      LOG.warn(
-          "A lease until {} was not renewed for {}, and is treated as abandoned: the database's"
-              + " clock was set back, or its holder has a lease of more than {}.",
-          end,
-          timeout,
-          timeout.multipliedBy(3));
+      Reports.add(
+          () ->
+              LOG.warn(
+                  "A lease until {} was not renewed for {}, and is treated as abandoned: the database's"
+                      + " clock was set back, or its holder has a lease of more than {}.",
+                  end,
+                  timeout,
+                  timeout.multipliedBy(3)));
     }
     return renewal.hasPassed();
   }

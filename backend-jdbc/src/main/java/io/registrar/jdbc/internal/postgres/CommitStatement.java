@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal.postgres;
 
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.JournalRing;
 import io.registrar.jdbc.internal.SqlFailures;
@@ -97,9 +98,11 @@ final class CommitStatement implements SqlRecords.Commits {
       }
       boolean moved = run(plain, batch, known, next); // fails too, unless the journal is at fault
       if (journalPause.length().isZero()) {
-        LOG.warn(
-            "Standbys must reread all records until registrar_journal is set up as in docs/jdbc.md: {}",
-            SqlFailures.reason(e));
+        Reports.add(
+            () ->
+                LOG.warn(
+                    "Standbys must reread all records until registrar_journal is set up as in docs/jdbc.md: {}",
+                    SqlFailures.reason(e)));
       }
       // Growing, since each attempt leaves an error in the server's log.
       long seconds = Math.min(60, 2 * journalPause.length().toSeconds() + 1);

@@ -1,6 +1,7 @@
 package io.registrar.jdbc.internal.postgres;
 
 import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.SqlFailures;
@@ -93,14 +94,16 @@ final class HeadLock implements Dialect.HeadLockMonitor {
         try {
           for (BlockingBackend holder : end(pid, work, deadline.atMost(POLL_TIMEOUT), done)) {
             if (logAfter.hasPassed() && logged.add(holder.advice())) {
-              LOG.warn("{}", holder.advice());
+              Reports.add(() -> LOG.warn("{}", holder.advice()));
             }
           }
         } catch (SQLException e) {
           if (logged.add(SqlFailures.reason(e))) {
-            LOG.warn(
-                "Could not find out which process holds the registry's head: {}",
-                SqlFailures.reason(e));
+            Reports.add(
+                () ->
+                    LOG.warn(
+                        "Could not find out which process holds the registry's head: {}",
+                        SqlFailures.reason(e)));
           }
         }
       } while (!done.await(IDLE_WAIT.toMillis(), TimeUnit.MILLISECONDS) && !deadline.hasPassed());
@@ -142,7 +145,7 @@ final class HeadLock implements Dialect.HeadLockMonitor {
     try {
       boolean ended = connection.query(deadline, handle -> holder.end(handle, pid));
       if (ended) {
-        LOG.warn("{} held the registry's head, and was terminated.", holder);
+        Reports.add(() -> LOG.warn("{} held the registry's head, and was terminated.", holder));
       }
       return ended;
     } catch (SQLException e) {

@@ -1,6 +1,7 @@
 package io.registrar.jdbc.internal.session;
 
 import io.registrar.internal.base.backend.DamageAdvice;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.connection.Database;
@@ -132,10 +133,12 @@ final class SessionHead {
               "epoch " + epoch + " was fenced by epoch " + resolution.head().epoch());
       return true;
     }
-    LOG.info(
-        "A commit's answer was lost ({}), and its outcome resolved: the head is at {}.",
-        SqlFailures.reason(lost),
-        resolution.head());
+    Reports.add(
+        () ->
+            LOG.info(
+                "A commit's answer was lost ({}), and its outcome resolved: the head is at {}.",
+                SqlFailures.reason(lost),
+                resolution.head()));
     boolean took = resolution.head().version() == next;
     advance(resolution.head());
     return took;

@@ -3,6 +3,7 @@ package io.registrar.zookeeper.internal.election;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.spi.support.Deadline;
 import io.registrar.zookeeper.internal.client.EnsembleClient;
 import io.registrar.zookeeper.internal.client.MultiResponse;
@@ -65,11 +66,14 @@ public final class LastRenewal {
     Deadline end =
         note(read.data(0).orElseThrow(() -> NoAnswerException.of(read.error(0).orElseThrow())));
     if (!end.hasPassed() && logged.getAndSet(end) != end) {
-      LOG.info(
-          "this master is next to lead, but waits up to {} ms: the last leader did not resign, so its"
-              + " lease in {} may still run",
-          end.timeoutMillis(),
-          election);
+      int millis = end.timeoutMillis();
+      Reports.add(
+          () ->
+              LOG.info(
+                  "this master is next to lead, but waits up to {} ms: the last leader did not resign, so its"
+                      + " lease in {} may still run",
+                  millis,
+                  election));
     }
     return end;
   }

@@ -2,6 +2,7 @@ package io.registrar.zookeeper.internal.election;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -47,7 +48,7 @@ public final class LatchLeadership implements Leadership {
         new LeaderLatchListener() {
           @Override
           public void isLeader() {
-            LOG.debug("elected leader at {}", path);
+            Reports.add(() -> LOG.debug("elected leader at {}", path));
           }
 
           @Override

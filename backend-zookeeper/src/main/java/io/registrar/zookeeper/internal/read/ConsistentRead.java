@@ -1,5 +1,6 @@
 package io.registrar.zookeeper.internal.read;
 
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.support.Deadline;
@@ -57,10 +58,12 @@ public final class ConsistentRead {
           return image.get();
         }
       }
-      LOG.info(
-          "reading {} begins again: it had no watch on the records for a while, as after a lost"
-              + " connection, and the journal cannot tell what has changed",
-          layout.root());
+      Reports.add(
+          () ->
+              LOG.info(
+                  "reading {} begins again: it had no watch on the records for a while, as after a lost"
+                      + " connection, and the journal cannot tell what has changed",
+                  layout.root()));
     }
   }
 

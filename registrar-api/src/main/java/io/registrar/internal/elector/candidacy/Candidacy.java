@@ -1,6 +1,7 @@
 package io.registrar.internal.elector.candidacy;
 
 import io.registrar.internal.base.message.DeduplicatedWarning;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.elector.candidacy.HoldBackLog.Reason;
 import io.registrar.internal.elector.follow.LocalCopy;
 import io.registrar.internal.elector.health.FileChecks;
@@ -192,10 +193,14 @@ public final class Candidacy {
       yieldToOlder(election);
       try {
         Optional<Leadership> won = campaignFor(round, election);
+        if (won.isPresent()) {
+          warning.reset(); // nothing may wait for the logger now
+        }
         warning.ended("the election can be reached again");
         monitor.report(StandingEvent.Step.ELECTION_ANSWERED);
         if (won.isPresent()) {
-          LOG.info("{} was elected", candidates.name());
+          String name = candidates.name();
+          Reports.add(() -> LOG.info("{} was elected", name));
           return won.get();
         }
         Deadline promptly = Deadline.after(SLOW_ANSWER);

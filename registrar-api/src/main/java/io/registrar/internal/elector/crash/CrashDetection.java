@@ -4,6 +4,7 @@ import io.registrar.Registrar;
 import io.registrar.internal.base.net.OwnNameAddress;
 import io.registrar.internal.base.net.ThisMachine;
 import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.base.thread.SurvivingTask;
 import io.registrar.record.Records;
 import io.registrar.spi.Election;
@@ -126,7 +127,7 @@ public final class CrashDetection implements AutoCloseable {
           .map(identity -> new PortGreeting(own.master(), identity))
           .filter(PortGreeting::isWellFormed);
     } catch (RuntimeException e) { // throwing would leak the lease that was just won
-      LOG.warn("the election has failed to identify its leadership", e);
+      Reports.add(() -> LOG.warn("the election has failed to identify its leadership", e));
       return Optional.empty();
     }
   }
@@ -137,9 +138,11 @@ public final class CrashDetection implements AutoCloseable {
       own.publish(registrar);
     } else { // this is no error: the registry may be moving to or from a storage that supports it
       PortRecord.withdraw(registrar); // or standbys would trust a record that a move has copied
-      LOG.warn(
-          "crash detection has no effect on this storage, which cannot end another master's"
-              + " leadership; it is for jdbc and zookeeper, so turn it off unless you move there");
+      Reports.add(
+          () ->
+              LOG.warn(
+                  "crash detection has no effect on this storage, which cannot end another master's"
+                      + " leadership; it is for jdbc and zookeeper, so turn it off unless you move there"));
     }
   }
 

@@ -3,6 +3,7 @@ package io.registrar.internal.elector.follow;
 import io.registrar.internal.base.message.Causes;
 import io.registrar.internal.base.message.DeduplicatedWarning;
 import io.registrar.internal.base.thread.GrowingPause;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.elector.standing.Standing;
 import io.registrar.internal.elector.standing.StandingCell;
 import io.registrar.internal.elector.standing.StandingEvent;
@@ -149,11 +150,11 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
   public Optional<Records> at(long version) {
     Optional<Registry> found = since(version).filter(it -> it.version() == version);
     if (found.isEmpty() && version > 0) {
-      LOG.warn(
-          "the takeover reads all records: {}",
+      String why =
           followed()
               .map(it -> "the copy is at version " + it.version() + ", the storage at " + version)
-              .orElse(work.whyNone));
+              .orElse(work.whyNone);
+      Reports.add(() -> LOG.warn("the takeover reads all records: {}", why));
     }
     return found.map(Registry::records);
   }

@@ -1,6 +1,7 @@
 package io.registrar.internal.elector.follow;
 
 import io.registrar.internal.base.message.DeduplicatedWarning;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.elector.standing.StandingCell;
 import io.registrar.internal.elector.standing.StandingEvent;
 import io.registrar.internal.registrar.recovery.VerifyingReader;
@@ -93,7 +94,7 @@ final class HeadMonitor {
   /** Waits briefly for the last reading, so that the work directory can be released. */
   void awaitEnd() {
     if (!thread.awaitEnd(PERIOD)) {
-      LOG.debug("the last reading of the header has not ended");
+      Reports.add(() -> LOG.debug("the last reading of the header has not ended"));
     }
   }
 }

@@ -6,6 +6,7 @@ import io.registrar.RegistrarException;
 import io.registrar.RegistryMove;
 import io.registrar.internal.base.message.DeduplicatedWarning;
 import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.elector.candidacy.Candidacy;
 import io.registrar.internal.elector.candidacy.StepDownSignal;
 import io.registrar.internal.elector.crash.CrashDetection;
@@ -208,6 +209,7 @@ final class ElectorLoop {
         end = state.lateRuns.overdue().orElse(end);
         state.standingCell.report(new StandingEvent.ElectorEnded(end.explanation(), end.cause()));
         crashDetection.ifPresent(CrashDetection::close); // safe now that no lease is held
+        Reports.awaitWritten();
       } finally {
         // This comes first: a callback may exit the process, and a shutdown hook awaits this.
         stopped.countDown();
@@ -363,14 +365,15 @@ final class ElectorLoop {
   private EndReason lead(Term now) {
     term.set(Optional.of(now));
     state.standingCell.report(StandingEvent.Step.TERM_BEGUN);
-    now.startMonitoring(); // before logging, which may block on a hung disk
+    now.startMonitoring();
     if (stepDownSignal.isSet()) { // standDown may have missed this term
       term.standDown();
     }
     if (now.isOver()) { // it was told to end before the standing knew of it
       state.standingCell.report(StandingEvent.Step.TERM_ENDING);
     }
-    LOG.info("{} leads", state.candidates.name());
+    String name = state.candidates.name();
+    Reports.add(() -> LOG.info("{} leads", name));
     warning.reset();
     standsBy = false;
     long begun = System.nanoTime();

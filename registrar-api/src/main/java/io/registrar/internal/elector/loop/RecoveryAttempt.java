@@ -1,6 +1,7 @@
 package io.registrar.internal.elector.loop;
 
 import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.elector.candidacy.PendingRepair;
 import io.registrar.internal.elector.follow.FeedFollower;
 import io.registrar.internal.elector.standing.Standing;
@@ -53,14 +54,14 @@ final class RecoveryAttempt {
     try (FeedFollower warm = storage.copy.takeOver().orElse(null)) {
       reports.accept(StandingEvent.Step.TAKEOVER_BEGUN);
       if (warm == null && moved.isEmpty() && open.election().isPresent()) {
-        LOG.info("the takeover reads all records: this storage cannot be followed");
+        Reports.add(
+            () -> LOG.info("the takeover reads all records: this storage cannot be followed"));
       }
       LeadingRegistrar registrar =
           LeadingRegistrar.takeOver(open.storage(), setup, warm != null ? warm : version -> moved);
-      LOG.info(
-          "recovered {} records in {} ms",
-          registrar.registry().size(),
-          TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+      int records = registrar.registry().size();
+      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+      Reports.add(() -> LOG.info("recovered {} records in {} ms", records, millis));
       return registrar;
     } catch (UnfitRegistryException e) {
       storage.copy.refused(e);

@@ -41,7 +41,7 @@ public final class JacksonCodec<V> {
   private final Declared declared;
   private final RoundTripCheck roundTripCheck;
 
-  // Built on first use: only the former type of a migration needs it.
+  // Built on first use: only a migration's former type, or a result from before one, needs it.
   private volatile @Nullable OverlookedParts overlooked;
 
   public JacksonCodec(Class<V> type) {

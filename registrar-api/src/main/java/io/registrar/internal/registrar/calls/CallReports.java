@@ -1,6 +1,7 @@
 package io.registrar.internal.registrar.calls;
 
 import io.registrar.internal.base.thread.Daemons;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
@@ -8,10 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,14 +21,6 @@ final class CallReports {
   /** Many threads may be stuck in one place, and the stacks of the first few are enough. */
   private static final int STACKS_OF_A_PLACE = 3;
 
-  private final Executor logging =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Daemons.named("registrar-report"));
   private final Map<CallSite, Failure> failures = new ConcurrentSkipListMap<>();
   final Map<Object, String> failedTasks = new ConcurrentHashMap<>(); // what each last run threw
   private Map<Stuck, Duration> loggedAt = Map.of(); // confined to the timer
@@ -55,8 +44,7 @@ final class CallReports {
     loggedAt = now;
     for (Stuck stuck : before.keySet()) {
       if (!now.containsKey(stuck)) {
-        logging.execute(
-            () -> LOG.info("the call of {} that was blocked has returned", stuck.place));
+        Reports.add(() -> LOG.info("the call of {} that was blocked has returned", stuck.place));
       }
     }
   }
@@ -64,7 +52,7 @@ final class CallReports {
   private Duration log(ForeignCall call) {
     Throwable where = Daemons.whereIs(call.thread(), call.lasted().toSeconds());
     String words = call.describe();
-    logging.execute(() -> LOG.warn(words, where));
+    Reports.add(() -> LOG.warn(words, where));
     return call.lasted();
   }
 

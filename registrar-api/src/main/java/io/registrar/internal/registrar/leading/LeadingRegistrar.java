@@ -11,6 +11,7 @@ import io.registrar.RegistrarOptions;
 import io.registrar.Termination;
 import io.registrar.UpgradeStatus;
 import io.registrar.internal.base.thread.ContextLoader;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.registrar.calls.ForeignCalls;
 import io.registrar.internal.registrar.commit.CommitPath;
 import io.registrar.internal.registrar.edit.DraftOperation;
@@ -69,6 +70,8 @@ public final class LeadingRegistrar implements Registrar {
       return registrar;
     } catch (UnfitRegistryException e) {
       throw e.forEmbedder();
+    } finally {
+      Reports.awaitWritten();
     }
   }
 

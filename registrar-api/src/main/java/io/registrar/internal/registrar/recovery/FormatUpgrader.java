@@ -1,6 +1,7 @@
 package io.registrar.internal.registrar.recovery;
 
 import io.registrar.Refusal;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.registrar.edit.Draft;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Storage;
@@ -31,7 +32,8 @@ public final class FormatUpgrader {
       storage.upgrade(level, timeout);
       waitsFor = Optional.empty();
     } catch (StorageException e) {
-      LOG.warn("the storage stays in an older format than level {} allows", level, e);
+      Reports.add(
+          () -> LOG.warn("the storage stays in an older format than level {} allows", level, e));
       waitsFor = Optional.of(String.valueOf(e.getMessage()));
     }
     return waitsFor.isEmpty();

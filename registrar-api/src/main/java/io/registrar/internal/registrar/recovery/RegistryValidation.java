@@ -5,6 +5,7 @@ import io.registrar.RegistryState;
 import io.registrar.internal.base.backend.DamageAdvice;
 import io.registrar.internal.base.disk.Denials;
 import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.registrar.header.RegistryHeader;
 import io.registrar.internal.registrar.header.RegistrySuccessor;
 import io.registrar.internal.registrar.witness.UnfitRegistryException;
@@ -100,7 +101,7 @@ public final class RegistryValidation {
     try {
       record(head, Denials.REPORT);
     } catch (UnwritableWitnessException e) {
-      LOG.debug("the witness lags", e);
+      Reports.add(() -> LOG.debug("the witness lags", e));
     }
   }
 

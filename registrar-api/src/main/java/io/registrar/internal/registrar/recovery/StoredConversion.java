@@ -1,6 +1,7 @@
 package io.registrar.internal.registrar.recovery;
 
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.records.failure.UnreadableRecordsException;
 import io.registrar.internal.registrar.header.HeaderMigration;
 import io.registrar.internal.registrar.header.RegistryHeader;
@@ -40,10 +41,13 @@ record StoredConversion(
       List<RecordKey> unfit = new ArrayList<>(fetched.unread());
       if (migrator.isPending(commits.records())) {
         migrator.reached(commits.records());
-        LOG.info(
-            "migration {} is pending; checking that its {} records can be converted",
-            Migrator.newest(options.migrations()),
-            migrator.left(commits.records()));
+        long left = migrator.left(commits.records());
+        Reports.add(
+            () ->
+                LOG.info(
+                    "migration {} is pending; checking that its {} records can be converted",
+                    Migrator.newest(options.migrations()),
+                    left));
         unfit.addAll(migrator.leftOut(fetched.readable()));
       }
       setAside(unfit);
@@ -62,7 +66,10 @@ record StoredConversion(
       RecordKey aside = ConversionCommit.placeAside(commits.records(), key);
       store(ConversionCommit.settingAside(commits.records(), key, migrator.former()));
       progress.setAside(++count);
-      LOG.warn("the record {} cannot be read by this program, and is kept as {}", key, aside);
+      Reports.add(
+          () ->
+              LOG.warn(
+                  "the record {} cannot be read by this program, and is kept as {}", key, aside));
     }
   }
 
@@ -72,7 +79,7 @@ record StoredConversion(
     for (ConversionCommit stamps : migrator.former().stampsBeforeConversion(commits.records())) {
       store(stamps);
     }
-    LOG.info("migrating the records, in {} commits", plan.size());
+    Reports.add(() -> LOG.info("migrating the records, in {} commits", plan.size()));
     int count = 0;
     for (ConversionCommit commit : plan) {
       Records after = commit.after(commits.records());
@@ -86,7 +93,8 @@ record StoredConversion(
       migrator.reached(after);
       progress.converted(after, count, plan.size());
     }
-    LOG.info("the records have had migration {}", MigrationMark.in(commits.records()).done());
+    int done = MigrationMark.in(commits.records()).done();
+    Reports.add(() -> LOG.info("the records have had migration {}", done));
   }
 
   /** The plan bounds everything else, but the notes of its migrations must all go first. */

@@ -2,6 +2,7 @@ package io.registrar.internal.registrar.time;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.registrar.Refusal;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.registrar.edit.Draft;
 import io.registrar.internal.registrar.edit.DraftOperation;
 import io.registrar.record.RecordType;
@@ -89,7 +90,8 @@ public final class StampLags {
       // If no lag is stored, recovery need not wait for the type's codec to load.
       stored = records.count(KIND) == 0 ? stored : records.all(Lag.TYPE).toList();
     } catch (IllegalArgumentException e) {
-      LOG.warn("{}; expiry does not allow for clocks that were behind", e.getMessage());
+      Reports.add(
+          () -> LOG.warn("{}; expiry does not allow for clocks that were behind", e.getMessage()));
     }
     return new StampLags(stored, nanoTime, submit);
   }

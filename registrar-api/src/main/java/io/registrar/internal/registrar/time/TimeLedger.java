@@ -1,5 +1,6 @@
 package io.registrar.internal.registrar.time;
 
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.base.value.Millis;
 import io.registrar.internal.registrar.time.Interval.Trust;
 import io.registrar.record.MasterInfo;
@@ -87,7 +88,8 @@ public record TimeLedger(
     if (found != null && next.isPresent() && found.term.equals(last)) {
       return without.with(Stored.TYPE, found.handedTo(next.get(), List.of()));
     }
-    LOG.info("the time that earlier leaders have measured no longer counts for expiry");
+    Reports.add(
+        () -> LOG.info("the time that earlier leaders have measured no longer counts for expiry"));
     if (found == null || found.stretches.stream().allMatch(it -> it.trust() == Trust.SURE)) {
       return without;
     }
@@ -149,7 +151,8 @@ public record TimeLedger(
     try {
       return isIn(records) ? records.get(Stored.TYPE, KEY.id()) : Optional.empty();
     } catch (IllegalArgumentException e) {
-      LOG.warn("{}; expiry does not count the time that it holds", e.getMessage());
+      Reports.add(
+          () -> LOG.warn("{}; expiry does not count the time that it holds", e.getMessage()));
       return Optional.empty();
     }
   }

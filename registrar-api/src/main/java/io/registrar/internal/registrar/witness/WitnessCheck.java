@@ -3,6 +3,7 @@ package io.registrar.internal.registrar.witness;
 import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
 import io.registrar.internal.base.disk.Denials;
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.internal.registrar.calls.CallSite;
 import io.registrar.internal.registrar.calls.ForeignCalls;
 import io.registrar.internal.registrar.calls.HangGuard;
@@ -196,7 +197,7 @@ public final class WitnessCheck {
     try {
       return record(LastSeen.of(there), Denials.RETRY);
     } catch (UnwritableWitnessException e) {
-      LOG.warn(e.getMessage());
+      Reports.add(() -> LOG.warn(e.getMessage()));
       return false;
     }
   }

@@ -1,6 +1,9 @@
 package io.registrar.log.internal.runtime.loop;
 
 import io.registrar.internal.base.message.Causes;
+import io.registrar.internal.base.message.DeduplicatedWarning;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.storage.DamagedEntryException;
 import io.registrar.log.internal.storage.RecordStore;
@@ -8,6 +11,7 @@ import io.registrar.log.internal.storage.UnreadableEntryException;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +28,7 @@ final class DistrustedSegments {
   private final DirectoryWatch directory;
   private final StoreWriter writer;
   private final ReplicaMetrics metrics;
+  private final DeduplicatedWarning unreadable = new DeduplicatedWarning(LOG);
 
   /** Whether a distrusted segment has shown more than an error that may pass. */
   private volatile boolean corrupt;
@@ -33,6 +38,20 @@ final class DistrustedSegments {
     this.directory = setup.directory();
     this.writer = writer;
     this.metrics = metrics;
+  }
+
+  /** The entries that a peer has asked for; none if the read fails. For the replica's thread. */
+  List<Entry> loadOrNone(Output.Load load, ReplicaStatus status) {
+    try {
+      List<Entry> entries = writer.read(load.from(), load.through(), load.most());
+      unreadable.reset();
+      return entries;
+    } catch (IOException e) {
+      readFailed(e, status);
+      unreadable.warn(
+          "entries cannot be read now, and a member has to wait for them", Causes.message(e));
+      return List.of();
+    }
   }
 
   /** For the replica's thread. */

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime.loop;
 
+import io.registrar.internal.base.thread.Reports;
 import io.registrar.log.internal.consensus.message.EnvelopeCodec;
 import io.registrar.log.internal.consensus.message.EnvelopeCodec.Sender;
 import io.registrar.log.internal.consensus.step.Input;
@@ -63,7 +64,7 @@ final class FrameReceiver implements PeerNetwork.Receiver {
   public void ended(Member member) {
     mailbox.put(
         () -> {
-          LOG.info("the process of member {} has ended", member.id().value());
+          Reports.add(() -> LOG.info("the process of member {} has ended", member.id().value()));
           driver.step(new Input.Ended(member));
         });
   }
