@@ -1,7 +1,5 @@
 package io.registrar.internal.base.thread;
 
-import io.registrar.spi.support.Deadline;
-import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -47,6 +45,14 @@ public final class Reports {
   public static void awaitWritten() {
     CountDownLatch written = new CountDownLatch(1);
     add(written::countDown);
-    Uninterruptibly.await(Deadline.after(WRITTEN_WITHIN), written::await);
+    boolean interrupted = Thread.interrupted(); // an earlier interrupt must not cost the lines
+    try {
+      boolean unused = written.await(WRITTEN_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }
