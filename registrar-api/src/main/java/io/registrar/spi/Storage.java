@@ -245,7 +245,7 @@ public interface Storage extends AutoCloseable {
    *
    * @param timeout the call's time limit, more than zero
    * @return empty if no other machine's clock is available; processes on this machine do not count
-   * @throws StorageException if the clock cannot be read now
+   * @throws StorageException if the clock cannot be read now; timers wait for the first answer
    */
   default Optional<Instant> clockElsewhere(Duration timeout) throws StorageException {
     return Optional.empty();

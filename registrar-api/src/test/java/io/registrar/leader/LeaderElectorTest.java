@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Principal;
 import io.registrar.Registrar;
+import io.registrar.RegistrarException;
 import io.registrar.leader.LeaderEnd.Next;
 import io.registrar.leader.LeaderEnd.Reason;
 import io.registrar.leader.LeaderHealth.State;
@@ -67,10 +68,38 @@ class LeaderElectorTest {
           .atMost(PATIENCE)
           .untilAsserted(() -> assertThat(any.copy().registry().get(Agent.TYPE, "a1")).isPresent());
     }
-    assertThat(leader.copy().age()).isZero();
     assertThat(standby.lastCopy().orElseThrow().age()).isPositive();
     assertThat(standby.registrar()).isEmpty();
     assertThat(leader.registrar()).isPresent();
+  }
+
+  /** Only the order of clock readings is asserted, so no delay can fail it. */
+  @Test
+  void theAgeOfALeadersCopyCountsFromItsLastProofOfTheLead() throws Exception {
+    LeaderElector leader = start("m1", first);
+    Registrar registrar = first.awaitLead();
+    long beforeCommit = System.nanoTime();
+    admit(registrar, "a1");
+    assertThat(leader.copy().age()).isLessThanOrEqualTo(since(beforeCommit));
+    long beforeConfirmation = System.nanoTime();
+    registrar.confirmLeadership(PATIENCE);
+    assertThat(leader.copy().age()).isLessThanOrEqualTo(since(beforeConfirmation));
+
+    memory.cutOff();
+    long cutOff = System.nanoTime();
+    assertThatThrownBy(() -> registrar.confirmLeadership(Duration.ofMillis(50)))
+        .isInstanceOf(RegistrarException.class);
+    assertThat(since(cutOff)).isLessThanOrEqualTo(leader.copy().age());
+
+    memory.depose();
+    await().atMost(PATIENCE).until(() -> leader.registrar().isEmpty());
+    assertThat(since(cutOff)).isLessThanOrEqualTo(leader.lastCopy().orElseThrow().age());
+    assertThat(leader.lastCopy().orElseThrow().age())
+        .isLessThanOrEqualTo(since(beforeConfirmation));
+  }
+
+  private static Duration since(long nanos) {
+    return Duration.ofNanos(System.nanoTime() - nanos);
   }
 
   @Test

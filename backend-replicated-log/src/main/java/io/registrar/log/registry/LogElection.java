@@ -77,6 +77,11 @@ final class LogElection implements Election, Succession, AutoCloseable {
     stateMachine.addNoteReader(this::yieldToSuccessor);
   }
 
+  /** Whether this member holds the lease, and so announces itself to other voters. */
+  boolean leadsOthers() {
+    return leadership != null && !LogMember.isOnlyVoter(log.status());
+  }
+
   @Override
   public synchronized void announce(Candidate candidate) {
     announced = true;

@@ -2,6 +2,7 @@ package io.registrar.log.registry;
 
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.spi.UnavailableException;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
@@ -51,6 +52,12 @@ final class PeerClocks {
     } else if (LeaderAnnouncer.announcesLeader(note)) {
       send.accept(from, ByteBuffer.allocate(BYTES).putInt(MARK).putLong(own.millis()).array());
     }
+  }
+
+  /** For a leader, whose peers are about to reply: it must not conclude that there is no clock. */
+  Instant requireEarliest() throws UnavailableException {
+    return earliest()
+        .orElseThrow(() -> new UnavailableException("no other member has told its time yet"));
   }
 
   /** The earliest current time among the other members. */

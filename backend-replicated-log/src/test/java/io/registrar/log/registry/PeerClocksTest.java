@@ -1,12 +1,14 @@
 package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
+import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -36,13 +38,22 @@ class PeerClocksTest {
               .election()
               .campaign(new Candidate("one", "http://one"), TestEnsemble.CALL)
               .orElseThrow();
-      Deadline.after(TestEnsemble.CALL)
-          .await("a clock was heard", () -> leader.clockElsewhere(TestEnsemble.CALL).isPresent());
+      Deadline.after(TestEnsemble.CALL).await("a clock was heard", () -> hasHeard(leader));
       assertThat(leader.clockElsewhere(TestEnsemble.CALL).orElseThrow())
           .isBetween(before, Instant.now().plusMillis(1));
       assertThat(ensemble.member(2).clockElsewhere(TestEnsemble.CALL)).isEmpty();
       won.resign();
     }
+  }
+
+  /** Until then a leader fails, since an empty answer would say that there is no second clock. */
+  private static boolean hasHeard(LogStorage leader) {
+    Throwable failure =
+        catchThrowable(() -> leader.clockElsewhere(TestEnsemble.CALL).orElseThrow());
+    if (failure != null) {
+      assertThat(failure).isInstanceOf(UnavailableException.class);
+    }
+    return failure == null;
   }
 
   @Test

@@ -304,8 +304,9 @@ public final class RunningElector implements ElectorView {
   }
 
   private RegistryCopy copyOf(LatestRegistry.State last) {
-    return new RegistryCopy(
-        last.registry(), loop.registrar().isPresent() ? Duration.ZERO : last.age());
+    // With an election, a leader may have been deposed, and not know it yet.
+    boolean isAlone = loop.registrar().isPresent() && state.storage.election().isEmpty();
+    return new RegistryCopy(last.registry(), isAlone ? Duration.ZERO : last.age());
   }
 
   private <V> Watch watch(WatchedRecords<V> records, Consumer<Watch.Update<V>> listener) {

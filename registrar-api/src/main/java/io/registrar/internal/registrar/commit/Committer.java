@@ -202,6 +202,7 @@ final class Committer {
   private void committed(PendingBatch batch, Batch changes, WatchedSession.Durable commit) {
     listener.committed();
     status.published(state.advance(batch, commit.version()), changes);
+    status.proven(commit.begun());
     MoveCommit move = batch.moveCommit();
     RegistrarEnd moved = move == null ? null : activateTarget(move, commit.version());
     due = moved;
@@ -231,7 +232,7 @@ final class Committer {
 
   private void confirm() {
     try {
-      session.confirm();
+      status.proven(session.confirm());
       confirmed();
     } catch (StorageException e) {
       failed(pending.takeConfirmations(), e);
@@ -241,7 +242,7 @@ final class Committer {
   /** No commit would fence a batch without changes, though a successor may have outdated it. */
   private void confirm(PendingBatch unchanged) {
     try {
-      session.confirm();
+      status.proven(session.confirm());
       notifier.answered(unchanged, state.version(), Optional.empty());
       confirmed();
     } catch (StorageException e) {

@@ -14,6 +14,7 @@ import io.registrar.internal.registrar.watch.Lineage;
 import io.registrar.internal.registrar.witness.WitnessUpdater;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -72,6 +73,16 @@ public final class RegistrarStatus {
     latest.advance(now, step);
     electorsCopy.advance(now, step);
     witness.saw(now);
+  }
+
+  /** A commit or a confirmation that began at that time has succeeded. */
+  void proven(long nanos) {
+    electorsCopy.led(nanos);
+  }
+
+  /** How long ago this registrar last certainly led. */
+  Duration sinceProven() {
+    return electorsCopy.state().orElseThrow().age();
   }
 
   /** The registry is now active in another storage. */

@@ -34,10 +34,13 @@ final class WatchedSession implements AutoCloseable {
   private volatile long lastCommitNanos;
   private volatile Duration commitTimeout;
   private volatile boolean confirming;
-  private volatile long provenNanos = System.nanoTime();
 
-  /** A commit that is durable. */
-  record Durable(long version, Duration took) {}
+  /**
+   * A commit that is durable.
+   *
+   * @param begun by {@link System#nanoTime}
+   */
+  record Durable(long version, long begun, Duration took) {}
 
   /**
    * @param spinner is told how long commits take
@@ -98,14 +101,14 @@ final class WatchedSession implements AutoCloseable {
     } finally {
       slot.leave();
     }
-    provenNanos = start;
     long took = System.nanoTime() - start;
     spinner.took(took);
     lastCommitNanos = took;
-    return new Durable(version, Duration.ofNanos(took));
+    return new Durable(version, start, Duration.ofNanos(took));
   }
 
-  void confirm() throws StorageException {
+  /** Returns when it began, by {@link System#nanoTime}. */
+  long confirm() throws StorageException {
     long start = System.nanoTime();
     confirming = true;
     writer.enter(CallSite.STORAGE, Thread.currentThread(), timeout);
@@ -115,13 +118,7 @@ final class WatchedSession implements AutoCloseable {
       writer.leave();
       confirming = false;
     }
-    provenNanos = start;
-  }
-
-  /** The time since the start of the last commit or confirmation that has succeeded. */
-  Duration sinceProven() {
-    long proven = provenNanos;
-    return Duration.ofNanos(System.nanoTime() - proven);
+    return start;
   }
 
   /** The failure to report once a call has been given up. */

@@ -17,6 +17,9 @@ public record Overdue(String kind, Why why, long records, Duration longest) {
     NO_SECOND_CLOCK(
         "there is no second clock, so downtime with a reboot or a step of the clock does not"
             + " count; wait, or confirm the time"),
+    CLOCK_UNREAD(
+        "the storage's clock cannot be read, and timers do not trust the leader's alone; check the"
+            + " storage, or confirm the time"),
     CLOCKS_DISAGREE("the leader's clock and the second one disagree; correct the wrong one"),
     STAMPS_IN_DOUBT("a clock that stamped records may have been behind, so they get more time"),
     GRACE("their type has a grace after each takeover, and after each stall of the leader"),
@@ -38,6 +41,7 @@ public record Overdue(String kind, Why why, long records, Duration longest) {
       return switch (bound) {
         case WALL_CLOCK, REFERENCE_CLOCK, UNCORRECTED_LAG -> CLOCKS_DISAGREE;
         case MEASURED_TIME -> NO_SECOND_CLOCK;
+        case UNREAD_CLOCK -> CLOCK_UNREAD;
         case KNOWN_LAG, DOUBTED_STAMPS -> STAMPS_IN_DOUBT;
       };
     }

@@ -16,7 +16,6 @@ import io.registrar.internal.registrar.time.MeasuringClock;
 import io.registrar.internal.registrar.time.StampLags;
 import io.registrar.internal.registrar.time.TermClock;
 import io.registrar.internal.registrar.time.TimeLedger;
-import io.registrar.internal.registrar.time.TwoClocks;
 import io.registrar.record.MesosKinds;
 import io.registrar.record.Records;
 import io.registrar.spi.Storage;
@@ -55,13 +54,19 @@ final class TermExpiry implements Expirer.Writer {
     CompletableFuture<?> endDelivered = commits.status.endDelivered;
     endDelivered.thenRun(calls().watcher.every(CallWatcher.PERIOD, this::onTimer));
     expirer = new Expirer(rules, storage.usualBatch(), clock, stalls, System::nanoTime, this);
-    expirer.start();
-    if (clock.ages() instanceof TwoClocks clocks) {
-      end().thenRun(ClockReader.start(storage, setup.options().storeTimeout(), clocks)::end);
-      endDelivered.thenRun(calls().watcher.every(Duration.ofSeconds(1), clocks::saveLags));
-    }
-    if (clock instanceof MeasuringClock measuring && measuring.countsDowntime()) {
-      expirer.awaitOneRound(Duration.ofSeconds(2)); // or the first request finds what has run out
+    if (clock instanceof MeasuringClock measuring) {
+      ClockReader reader =
+          ClockReader.start(storage, setup.options().storeTimeout(), measuring.ages());
+      expirer.start(); // only now, or a timer would not know that a reading is to come
+      end().thenRun(reader::end);
+      endDelivered.thenRun(
+          calls().watcher.every(Duration.ofSeconds(1), measuring.ages()::saveLags));
+      if (measuring.countsDowntime()) { // or the first request finds what has run out
+        reader.awaitFirstAttempt();
+        expirer.awaitOneRound(Duration.ofSeconds(2));
+      }
+    } else {
+      expirer.start();
     }
   }
 

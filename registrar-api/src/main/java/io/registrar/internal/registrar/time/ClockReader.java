@@ -3,7 +3,10 @@ package io.registrar.internal.registrar.time;
 import io.registrar.internal.base.thread.Daemons;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -21,7 +24,9 @@ public final class ClockReader {
   private static final long[] EARLY_MILLIS = {50, 100, 200, 400, 800, 4_000, 8_000, 16_000};
 
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+  private static final Duration FIRST_ATTEMPT = Duration.ofMillis(200);
 
+  private final CountDownLatch attempted = new CountDownLatch(1);
   private final Storage storage;
   private final Duration timeout;
   private final TwoClocks clocks;
@@ -35,7 +40,9 @@ public final class ClockReader {
 
   public static ClockReader start(Storage storage, Duration timeout, TwoClocks clocks) {
     ClockReader reader = new ClockReader(storage, timeout, clocks);
+    clocks.expectAnswer();
     reader.timer.execute(reader::read);
+    reader.timer.scheduleWithFixedDelay(reader::readIfAwaited, 1, 1, TimeUnit.SECONDS);
     for (long millis : EARLY_MILLIS) {
       reader.timer.schedule(reader::readIfNone, millis, TimeUnit.MILLISECONDS);
     }
@@ -43,6 +50,17 @@ public final class ClockReader {
     reader.timer.scheduleWithFixedDelay(
         reader::read, PAUSE.toNanos(), PAUSE.toNanos(), TimeUnit.NANOSECONDS);
     return reader;
+  }
+
+  /** Waits a moment for the first attempt, which is enough where no other machine is asked. */
+  public void awaitFirstAttempt() {
+    Uninterruptibly.await(Deadline.after(FIRST_ATTEMPT), attempted::await);
+  }
+
+  private void readIfAwaited() {
+    if (clocks.awaitsAnswer()) {
+      read();
+    }
   }
 
   private void readIfNone() {
@@ -53,9 +71,11 @@ public final class ClockReader {
 
   private void read() {
     try {
-      storage.clockElsewhere(timeout).ifPresent(clocks::read);
+      storage.clockElsewhere(timeout).ifPresentOrElse(clocks::read, clocks::readNone);
     } catch (StorageException | RuntimeException e) {
       LOG.debug("cannot read the second clock from the storage", e);
+    } finally {
+      attempted.countDown();
     }
   }
 

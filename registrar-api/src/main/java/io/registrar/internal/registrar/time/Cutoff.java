@@ -15,6 +15,8 @@ public record Cutoff(Instant before, Bound limitedBy) {
     WALL_CLOCK,
     REFERENCE_CLOCK,
     MEASURED_TIME,
+    /** See {@link TwoClocks#surelyReached}. */
+    UNREAD_CLOCK,
     UNCORRECTED_LAG,
     KNOWN_LAG,
     DOUBTED_STAMPS

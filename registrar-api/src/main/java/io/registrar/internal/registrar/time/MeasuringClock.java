@@ -108,7 +108,12 @@ public final class MeasuringClock implements TermClock {
 
   @Override
   public Cutoff cutoff(Duration kept) {
-    return clocks.evidence().cutoff(kept);
+    // Asked first, or the reading could arrive after evidence that lacks it.
+    boolean timerWaits = kept.isZero() && clocks.awaitsAnswer();
+    Cutoff cutoff = clocks.evidence().cutoff(kept);
+    return timerWaits
+        ? cutoff.and(new Cutoff(clocks.surelyReached(), Cutoff.Bound.UNREAD_CLOCK))
+        : cutoff;
   }
 
   @Override

@@ -46,6 +46,12 @@ public final class TwoClocks implements Ages {
    */
   private volatile @Nullable Reading operatorReading;
 
+  /** Until the storage has given a reading, or has said that it has no second clock. */
+  private volatile boolean awaitsAnswer;
+
+  /** In milliseconds since 1970, how far the earlier terms' intervals reach. */
+  private final long reachedBefore;
+
   /** How far the local clock was ahead when that was last logged; negative if it was behind. */
   @GuardedBy("lock")
   private Duration loggedSkew = Duration.ZERO;
@@ -74,7 +80,9 @@ public final class TwoClocks implements Ages {
     this.begin = new Reading(local.instant(), nanoTime.getAsLong());
     highestStamp = Millis.of(begin.time());
     measured = MeasuredTime.after(earlier, highestStamp);
-    earlier.forEach(one -> highestStamp = Math.max(highestStamp, one.from() + one.millis()));
+    reachedBefore =
+        earlier.stream().mapToLong(one -> one.from() + one.millis()).max().orElse(Long.MIN_VALUE);
+    highestStamp = Math.max(highestStamp, reachedBefore);
   }
 
   /** A wall-clock reading and the monotonic time at which it was taken. */
@@ -82,6 +90,28 @@ public final class TwoClocks implements Ages {
     Duration since(long nanoTime) {
       return Duration.ofNanos(nanoTime - at);
     }
+  }
+
+  /** The storage is about to be asked for its clock. Timers wait for its answer. */
+  public void expectAnswer() {
+    awaitsAnswer = true;
+  }
+
+  /** The storage has no second clock. */
+  public void readNone() {
+    awaitsAnswer = false;
+  }
+
+  boolean awaitsAnswer() {
+    return awaitsAnswer && other().isEmpty();
+  }
+
+  /**
+   * A time that has surely come, even if this machine's clock was ahead from the start: what
+   * earlier leaders have reached, and the time measured since. Without their ledger, there is none.
+   */
+  Instant surelyReached() {
+    return reachedBefore == Long.MIN_VALUE ? Instant.MIN : Millis.toInstant(reachedBefore + led());
   }
 
   /** Records a reading of another machine's clock. */

@@ -3,6 +3,7 @@ package io.registrar.internal.registrar.expiry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.internal.registrar.expiry.SimulatedClients.Stamped;
+import io.registrar.internal.registrar.time.TwoClocks;
 import io.registrar.record.RecordType;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,6 +47,29 @@ class TimerClocksTest {
     term.library.read(term.time.instant().minusSeconds(secondIsBehind ? 30 : 0));
     term.wall.step(Duration.ofSeconds(secondIsBehind ? 0 : -30));
     assertThat(term.secondsUntilARoundRemoves(TIMERS)).isBetween(40, 41);
+  }
+
+  private TwoClocks clocks() {
+    return (TwoClocks) term.library.ages();
+  }
+
+  @Test
+  void itWaitsForTheFirstReadingAndSaysSo() {
+    clocks().expectAnswer();
+    term.put(TIMERS, 1, Duration.ofHours(-12));
+    term.lead(30);
+    assertThat(term.library.overdue()).map(Overdue::why).containsExactly(Overdue.Why.CLOCK_UNREAD);
+
+    term.library.read(term.time.instant().minus(Duration.ofHours(12)).minusSeconds(50));
+    assertThat(term.secondsUntilARoundRemoves(TIMERS)).isBetween(20, 21);
+  }
+
+  @Test
+  void aStorageWithoutAClockEndsThatWait() {
+    clocks().expectAnswer();
+    term.put(TIMERS, 1, Duration.ofHours(-12));
+    clocks().readNone();
+    assertThat(term.secondsUntilARoundRemoves(TIMERS)).isOne();
   }
 
   @Test
