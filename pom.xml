@@ -37,6 +37,7 @@
     <module>tests/releases</module>
     <module>tests/cluster-tests/scripted</module>
     <module>tests/cluster-tests/campaign</module>
+    <module>tests/simulation</module>
     <module>tests/architecture</module>
     <module>package</module>
   </modules>
@@ -55,6 +56,7 @@
     <maven.install.skip>${maven.deploy.skip}</maven.install.skip>
 
     <archunit.version>1.5.1</archunit.version>
+    <asm.version>9.10.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
