@@ -26,11 +26,17 @@ public final class ClockReader {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
   private static final Duration FIRST_ATTEMPT = Duration.ofMillis(200);
 
+  /** A reading is behind by up to the time that it took, and timers are as late while it counts. */
+  private static final Duration SLOW = Duration.ofMillis(500);
+
   private final CountDownLatch attempted = new CountDownLatch(1);
   private final Storage storage;
   private final Duration timeout;
   private final TwoClocks clocks;
   private final ScheduledExecutorService timer = Daemons.scheduler("registrar-clock");
+
+  /** Confined to the timer's thread. */
+  private boolean lastWasSlow;
 
   private ClockReader(Storage storage, Duration timeout, TwoClocks clocks) {
     this.storage = storage;
@@ -58,7 +64,7 @@ public final class ClockReader {
   }
 
   private void readIfAwaited() {
-    if (clocks.awaitsAnswer()) {
+    if (lastWasSlow || clocks.awaitsAnswer()) {
       read();
     }
   }
@@ -71,7 +77,9 @@ public final class ClockReader {
 
   private void read() {
     try {
+      Deadline quick = Deadline.after(SLOW);
       storage.clockElsewhere(timeout).ifPresentOrElse(clocks::read, clocks::readNone);
+      lastWasSlow = quick.hasPassed();
     } catch (StorageException | RuntimeException e) {
       LOG.debug("cannot read the second clock from the storage", e);
     } finally {
