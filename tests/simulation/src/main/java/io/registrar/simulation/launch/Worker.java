@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Runs its share of the seeds or the mistakes, in a JVM with the rewritten classes. */
 public final class Worker {
@@ -41,9 +43,8 @@ public final class Worker {
       worker.play(0, Options.parse(List.of("0")), Scenario::warmUp);
       if (options.has("mistakes")) {
         List<Mistake> mistakes = chosen(Path.of(given[0]), options);
-        for (int i = own; i < mistakes.size(); i += all) {
-          passed &= worker.catches(mistakes.get(i), options);
-        }
+        IntStream share = IntStream.range(0, mistakes.size()).filter(i -> i % all == own);
+        passed = worker.catchesAll(share.mapToObj(mistakes::get).toList(), options);
       } else {
         for (long seed = options.first() + own; seed <= options.last(); seed += all) {
           passed &= worker.holds(seed, options);
@@ -96,18 +97,21 @@ public final class Worker {
     return broken.isEmpty();
   }
 
-  private boolean catches(Mistake mistake, Options options) throws IOException {
-    System.setProperty(Mistake.PROPERTY, mistake.name());
-    for (long seed = options.first(); seed <= options.last(); seed++) {
-      Optional<String> broken =
-          scenario(seed, mistake.onLog() ? options.with("log") : options).broken();
-      if (broken.isPresent()) {
-        print("%s is caught by seed %d: %.160s", mistake.name(), seed, broken.get());
-        return true;
+  /** Seed by seed, so that a hard one holds up no report. */
+  private boolean catchesAll(List<Mistake> mistakes, Options options) throws IOException {
+    List<Mistake> left = new ArrayList<>(mistakes);
+    for (long seed = options.first(); seed <= options.last() && !left.isEmpty(); seed++) {
+      for (Mistake mistake : List.copyOf(left)) {
+        System.setProperty(Mistake.PROPERTY, mistake.name());
+        Run run = scenario(seed, mistake.onLog() ? options.with("log") : options);
+        if (run.broken().isPresent()) {
+          print("%s is caught by seed %d: %.160s", mistake.name(), seed, run.broken().get());
+          left.remove(mistake);
+        }
       }
     }
-    print("%s is NOT CAUGHT", mistake.name());
-    return false;
+    left.forEach(it -> print("%s is NOT CAUGHT", it.name()));
+    return left.isEmpty();
   }
 
   private Run scenario(long seed, Options options) throws IOException {

@@ -47,7 +47,15 @@ final class Callers {
   /** Repeats a request with a key until it has an answer, and sometimes after that. */
   void write() throws InterruptedException {
     Verb verb =
-        run.any(Verb.COUNT, Verb.COUNT, Verb.READ, Verb.PUSH, Verb.POP, Verb.POP, Verb.SET_TIMER);
+        run.any(
+            Verb.COUNT,
+            Verb.COUNT,
+            Verb.READ,
+            Verb.READ,
+            Verb.PUSH,
+            Verb.POP,
+            Verb.POP,
+            Verb.SET_TIMER);
     String id = "" + ++ids;
     Request request =
         new Request(
@@ -55,7 +63,9 @@ final class Callers {
             verb != Verb.READ && run.oneIn(4),
             verb,
             verb == Verb.COUNT || verb == Verb.READ ? run.any("a", "b") : id,
-            verb == Verb.SET_TIMER ? run.now() + run.between(10 * MS, 2 * MINUTE) : run.below(3));
+            verb == Verb.SET_TIMER
+                ? run.now() + run.between(run.any(10 * MS, 30 * SECOND), 2 * MINUTE)
+                : run.below(3));
     long giveUp = run.now() + 10 * MINUTE;
     while ((!call(cluster.anyInstance(), request, clients.anyTimeout()).join() || run.oneIn(4))
         && request.keyed()
@@ -96,7 +106,7 @@ final class Callers {
     boolean direct = run.oneIn(4) && request.verb() != Verb.RENEW;
     boolean interrupted = !clients.calm && run.oneIn(30);
     long start = run.now();
-    long least = model.at(model.acknowledged(start)).counter(request.name());
+    long least = model.acknowledged(start);
     Instance.Question<Outcome<Long>> question =
         elector -> {
           if (interrupted) {
@@ -153,7 +163,7 @@ final class Callers {
   }
 
   /**
-   * @param least the counter's value that was acknowledged when the call began
+   * @param least the version that was acknowledged when the call began
    */
   private void judge(Request request, long least, Object end) {
     if (end instanceof Outcome.Applied<?> it) {
@@ -166,7 +176,7 @@ final class Callers {
     } else if (end instanceof Outcome.Unchanged<?> it && request.verb() == Verb.READ) {
       long read = (Long) it.result();
       run.check(
-          read >= least && read <= model.state.counter(request.name()),
+          it.version() >= least && read == model.at(it.version()).counter(request.name()),
           Promise.A_CALL_THAT_ONLY_READS_IS_LINEARIZABLE,
           request,
           it,

@@ -24,7 +24,7 @@ final class Cluster {
   final Model model;
   final List<Machine> machines = new ArrayList<>();
 
-  /** The highest version that has been started anywhere. */
+  /** The highest version that may have converted the records. */
   int newest;
 
   private final int capacity;

@@ -19,6 +19,7 @@ import io.registrar.simulation.world.DatabaseServer;
 import io.registrar.simulation.world.Disk;
 import io.registrar.simulation.world.Host;
 import io.registrar.snapshot.SnapshotFile;
+import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -110,7 +111,12 @@ final class DatabaseOperator {
 
   void move() throws Exception {
     awaitWitnesses();
-    cluster.alone(List.of(this), () -> move(cluster.victim().instance));
+    cluster.alone(
+        List.of(this),
+        () -> {
+          until(() -> !cluster.leaders().isEmpty());
+          move(cluster.leaders().get(0).instance);
+        });
   }
 
   /** A witness knows a registry and its successor, so a master must not miss two changes of it. */
@@ -152,6 +158,10 @@ final class DatabaseOperator {
           run.check(
               !(failure instanceof RuntimeException),
               Promise.A_CALL_THROWS_ONLY_WHAT_THE_MANUAL_LISTS,
+              failure);
+          run.check(
+              !(failure instanceof IncompatibleException) || !cluster.excuses.isOnlyHindrance(),
+              Promise.A_MOVE_IS_CUT_OFF_ONLY_BY_A_FAULT,
               failure);
           long lastArrival = run.now() + MINUTE;
           until(() -> old.hasMoved() || run.now() > lastArrival);

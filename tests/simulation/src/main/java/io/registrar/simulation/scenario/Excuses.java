@@ -29,6 +29,11 @@ final class Excuses {
     endedAt = run.now();
   }
 
+  /** Whether the caller's fault has been the only hindrance of late. */
+  boolean isOnlyHindrance() {
+    return hindrances == 1 && endedAt + AFTERMATH <= run.now();
+  }
+
   long hinderedUntil() {
     return (hindrances > 0 ? run.now() : endedAt) + AFTERMATH;
   }

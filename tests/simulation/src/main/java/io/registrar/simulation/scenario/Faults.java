@@ -38,9 +38,12 @@ final class Faults {
 
   /** Returns when the fault is over. */
   void inject(Fault fault) throws Exception {
-    Machine machine = fault == Fault.PEER_LINK ? run.anyOf(cluster.machines) : cluster.victim();
+    Machine machine =
+        fault == Fault.PEER_LINK || fault == Fault.CLOCK
+            ? run.anyOf(cluster.machines)
+            : cluster.victim();
     Instance instance = machine.instance;
-    long time = run.between(50 * MS, 90 * SECOND);
+    long time = run.between(run.any(50 * MS, 5 * SECOND), 90 * SECOND);
     Loss some = run.any(Loss.NOTHING, Loss.NOTHING, Loss.REBOOT);
     run.note("fault " + fault, machine.host.name + " for " + time / MS + " ms");
     switch (fault) {
@@ -48,7 +51,7 @@ final class Faults {
       case RESIGN -> instance.tell("resign", LeaderElector::resign);
       case BURST -> callers.burst(instance);
       case BLOCK -> hinder(fault, () -> callers.block(time / 3));
-      case CLOCK -> cluster.ifFree(fault, () -> skewClock(machine.host, time));
+      case CLOCK -> cluster.ifFree(fault, () -> skewClock(machine.host, 2 * time));
       case PAUSE -> hinder(instance, () -> instance.pause(time));
       case KILL, RESTART ->
           cluster.ifFree(machine, () -> machine.restart(fault == Fault.RESTART, time, some));
@@ -105,13 +108,16 @@ final class Faults {
 
   private void upsetDisk(Machine machine, long time) throws InterruptedException {
     Disk disk = machine.host.disk;
-    disk.state =
-        run.any(Disk.State.SLOW, Disk.State.SYNCS_FAIL, Disk.State.FULL, Disk.State.READS_FAIL);
+    disk.state = anyButTheFirst(Disk.State.values());
     machine.diskFailedUntil = run.now() + time;
     run.note("disk " + disk.state, machine.host.name);
     sleep(time);
     disk.state = Disk.State.SOUND;
     run.note("disk SOUND", machine.host.name);
+  }
+
+  private <T> T anyButTheFirst(T[] states) {
+    return states[1 + run.below(states.length - 1)];
   }
 
   private List<String> hosts() {
@@ -136,8 +142,7 @@ final class Faults {
   }
 
   private void disturb(List<Link> links, long time) throws InterruptedException {
-    Link.State state =
-        run.any(Link.State.SLOW, Link.State.LOSSY, Link.State.SILENT, Link.State.REFUSING);
+    Link.State state = anyButTheFirst(Link.State.values());
     run.note("links " + state, links);
     links.forEach(it -> it.state = state);
     sleep(time);

@@ -51,6 +51,9 @@ final class Instance {
 
   boolean closing;
 
+  /** Whether a fault has given it a reason to end. */
+  boolean mayEnd;
+
   /** Why it has ended by itself, if it has. */
   @Nullable LeaderEnd end;
 

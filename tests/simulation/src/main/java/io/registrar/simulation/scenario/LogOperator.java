@@ -108,34 +108,47 @@ final class LogOperator {
     }
   }
 
+  /** A member that is removed stops for good, and joins again with an empty disk. */
   void replace(Machine machine, long time) throws Exception {
     int member = RealLog.memberOf(machine.host);
+    Run.Task removal =
+        () -> {
+          machine.instance.mayEnd = true;
+          changeUntil(
+              2,
+              members -> {
+                if (isIn(members, member)) {
+                  members.removeMember(member, TIMEOUT, why -> {});
+                }
+              });
+          machine.damaged = true;
+          machine.restart(true, time, Host.Loss.DISK);
+        };
+    Change addition =
+        members -> {
+          if (!isIn(members, member)) {
+            members.addMember(member, "127.0.0.1:" + member, TIMEOUT);
+          }
+          members.promoteMember(member, TIMEOUT, why -> {});
+        };
     awaitVoters();
     cluster.excuses.hinder(
         () -> {
-          changeUntil(2, members -> members.removeMember(member, TIMEOUT, why -> {}));
-          if (run.oneIn(2)) {
-            machine.damaged = true;
-            cluster.alone(List.of(machine), () -> machine.restart(true, time, Host.Loss.DISK));
-          } else {
-            sleep(time);
-          }
-          changeUntil(
-              3,
-              members -> {
-                if (members.members().stream().noneMatch(it -> it.id() == member)) {
-                  members.addMember(member, "127.0.0.1:" + member, TIMEOUT);
-                }
-                members.promoteMember(member, TIMEOUT, why -> {});
-              });
+          cluster.alone(List.of(machine), removal);
+          changeUntil(3, addition);
           awaitVoters();
         });
+  }
+
+  private static boolean isIn(MembershipAdmin members, int member) {
+    return members.members().stream().anyMatch(it -> it.id() == member);
   }
 
   /** A change that fails may still happen, so only its success ends the tries. */
   private void changeUntil(int voters, Change change) throws InterruptedException {
     for (boolean done = false; !done; sleep(SECOND)) {
-      Machine at = cluster.victim();
+      until(() -> !cluster.leaders().isEmpty());
+      Machine at = cluster.leaders().get(0);
       Throwable failure =
           at.instance
               .ask(

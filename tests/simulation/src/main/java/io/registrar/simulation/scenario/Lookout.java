@@ -13,6 +13,9 @@ import java.util.Set;
 
 /** Checks twice a second that what must happen does, and restarts an elector that has ended. */
 final class Lookout {
+  /** A takeover whose request is lost waits for the rest of its fetch timeout. */
+  private static final long LOST_FETCH = 20 * SECOND;
+
   private final Run run;
   private final Cluster cluster;
   private final Excuses excuses;
@@ -37,12 +40,14 @@ final class Lookout {
   }
 
   private void requireLeader(List<Machine> leaders) {
-    Program first = cluster.machines.get(0).deployed;
-    boolean allAlike =
+    boolean allFit =
         cluster.machines.stream()
-            .allMatch(it -> it.instance.serves() && it.instance.program.equals(first));
+            .allMatch(
+                it -> it.instance.serves() && it.instance.program.version() == cluster.newest);
     excusedAt =
-        !allAlike || !leaders.isEmpty() ? run.now() : Math.max(excusedAt, excuses.hinderedUntil());
+        !allFit || !leaders.isEmpty()
+            ? run.now()
+            : Math.max(excusedAt, excuses.hinderedUntil() + LOST_FETCH);
     run.check(run.now() < excusedAt + 30 * SECOND, Promise.SOMEBODY_LEADS_SOON, excusedAt / SECOND);
   }
 
@@ -79,7 +84,7 @@ final class Lookout {
     if (end != null && restarted.add(instance)) {
       run.note("ended " + end.reason(), instance.process.name);
       run.check(
-          end.hasMoved() || machine.diskFailedUntil > instance.startedAt,
+          end.hasMoved() || instance.mayEnd || machine.diskFailedUntil > instance.startedAt,
           Promise.AN_ELECTOR_OUTLIVES_THESE_FAULTS,
           instance.process.name,
           end);

@@ -33,7 +33,9 @@ final class Rollouts {
       roll(reached, next);
       run.note("rollout aborted", reached.size());
       roll(reached, old);
-      if (!isLedAgain()) {
+      if (isLedAgain()) {
+        cluster.newest = old.version();
+      } else {
         run.note("inverse migration", next.version() + 1);
         roll(order, next.then(old.schema()));
       }

@@ -54,9 +54,9 @@ public final class Scenario {
     Readers readers = new Readers(cluster, clients);
     Workers workers = new Workers(cluster, clients, callers);
     clients.start("caller", run.any(1, 3, 6), () -> callers::write);
-    clients.start("reader", run.any(0, 1, 3), () -> readers::read);
-    clients.start("worker", run.any(0, 1, 3), () -> workers::work);
-    clients.start("watcher", run.any(0, 1, 3), () -> new Watcher(cluster, clients)::watch);
+    clients.start("reader", run.any(0, 1, 2, 3), () -> readers::read);
+    clients.start("worker", run.any(0, 1, 2, 3), () -> workers::work);
+    clients.start("watcher", run.any(0, 1, 2, 3), () -> new Watcher(cluster, clients)::watch);
     run.start(run.outside, "lookout", new Lookout(cluster)::watch);
     if (run.options.minutes() > 180) {
       run.start(run.outside, "growth", new Growth(cluster)::watch);
@@ -68,7 +68,7 @@ public final class Scenario {
 
   /** Each seed has only some kinds of faults, so that rare combinations of those come often. */
   private void suffer(Faults faults) throws InterruptedException {
-    int share = run.any(2, 4);
+    int share = run.any(2, 4, 8);
     List<Fault> drawn = Stream.of(Fault.values()).filter(it -> run.oneIn(share)).toList();
     List<Fault> kinds =
         run.options.names("faults").map(Fault::named).orElse(drawn).stream()

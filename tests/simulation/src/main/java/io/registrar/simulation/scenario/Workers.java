@@ -10,7 +10,7 @@ import io.registrar.simulation.scenario.Request.Verb;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Clients that get a lease, renew it as {@code leases.md} advises, and then die. */
+/** Clients that get a lease, renew it as {@code leases.md} advises, then too late, and then die. */
 final class Workers {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -45,6 +45,19 @@ final class Workers {
       }
     }
     cluster.model.livingWorkers.remove(name);
+    renewLate(next, name);
+  }
+
+  /** Each renewal races with the lease's expiry. */
+  private void renewLate(int machine, String name) throws InterruptedException {
+    for (int left = run.below(10); left > 0; left--) {
+      Long renewedAt = cluster.model.state.leases().get(name);
+      if (renewedAt != null) {
+        long due = renewedAt + Schema.RETENTION.toNanos();
+        sleep(due - run.now() + run.between(10 * MS, 2 * SECOND) - 100 * MS);
+        send(machine, Verb.RENEW, name);
+      }
+    }
   }
 
   private boolean send(int machine, Verb verb, String name) {

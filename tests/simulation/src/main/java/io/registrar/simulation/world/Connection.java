@@ -61,7 +61,12 @@ final class Connection {
             back.carry(() -> reply.complete(outcome));
           }
         });
-    await(reply, timeout, late, interrupts);
+    boolean isReset = there.losesOne() || back.losesOne();
+    await(
+        reply,
+        isReset ? Duration.ofNanos(Math.min(timeout.toNanos(), there.delay())) : timeout,
+        late,
+        interrupts);
     if (!reply.cancel(false)) {
       return reply.join().perform();
     } else if (late == Late.COMMITS) {

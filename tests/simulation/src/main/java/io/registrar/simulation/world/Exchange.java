@@ -54,7 +54,7 @@ final class Exchange<T> {
     if (there.state == Link.State.REFUSING) {
       fail(new ConnectException());
     }
-    there.carry(() -> back.carry(this::connect));
+    there.open(() -> back.open(this::connect));
     run.after(
         CONNECT_WITHIN,
         () -> {

@@ -71,7 +71,7 @@ final class SimulatedSocket extends SocketImpl {
     Link there = world.storage.link(host.name, other);
     Link back = world.storage.link(other, host.name);
     if (there.state != Link.State.REFUSING) {
-      there.carry(() -> back.carry(() -> handshake(there, back)));
+      there.open(() -> back.open(() -> handshake(there, back)));
       await(millis);
     }
     if (ends == null) {
