@@ -26,8 +26,11 @@ public final class ClockReader {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
   private static final Duration FIRST_ATTEMPT = Duration.ofMillis(200);
 
-  /** A reading is behind by up to the time that it took, and timers are as late while it counts. */
-  private static final Duration SLOW = Duration.ofMillis(500);
+  /**
+   * A reading is behind by the time that it was under way, and timers are that late while it
+   * counts. So one that has taken this long, or differs this much from the last, is repeated.
+   */
+  private static final Duration DOUBTFUL = Duration.ofMillis(500);
 
   private final CountDownLatch attempted = new CountDownLatch(1);
   private final Storage storage;
@@ -36,7 +39,7 @@ public final class ClockReader {
   private final ScheduledExecutorService timer = Daemons.scheduler("registrar-clock");
 
   /** Confined to the timer's thread. */
-  private boolean lastWasSlow;
+  private boolean inDoubt;
 
   private ClockReader(Storage storage, Duration timeout, TwoClocks clocks) {
     this.storage = storage;
@@ -64,7 +67,7 @@ public final class ClockReader {
   }
 
   private void readIfAwaited() {
-    if (lastWasSlow || clocks.awaitsAnswer()) {
+    if (inDoubt || clocks.awaitsAnswer()) {
       read();
     }
   }
@@ -77,9 +80,11 @@ public final class ClockReader {
 
   private void read() {
     try {
-      Deadline quick = Deadline.after(SLOW);
+      Duration before = clocks.ahead().orElse(Duration.ZERO);
+      Deadline quick = Deadline.after(DOUBTFUL);
       storage.clockElsewhere(timeout).ifPresentOrElse(clocks::read, clocks::readNone);
-      lastWasSlow = quick.hasPassed();
+      Duration change = clocks.ahead().orElse(Duration.ZERO).minus(before);
+      inDoubt = quick.hasPassed() || change.abs().compareTo(DOUBTFUL) > 0;
     } catch (StorageException | RuntimeException e) {
       LOG.debug("cannot read the second clock from the storage", e);
     } finally {

@@ -13,20 +13,25 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClockReaderTest {
-  /** Timers wait for the second clock, so they are late by the time that its last reading took. */
-  @Test
-  void aSlowReadingIsRepeatedLongBeforeTheNextMinute(@TempDir Path work) throws Exception {
+  /**
+   * Timers wait for the second clock, so they are late by the time that a reading was under way.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLateReadingIsRepeatedLongBeforeTheNextMinute(boolean callIsSlow, @TempDir Path work)
+      throws Exception {
     CountDownLatch readings = new CountDownLatch(3); // a term's start makes two
     Storage slow =
         new ForwardingStorage(new SharedMemory().open()) {
           @Override
           public Optional<Instant> clockElsewhere(Duration timeout) {
-            Instant read = Instant.now();
-            Uninterruptibly.sleep(Duration.ofMillis(600));
+            Instant read = Instant.now().minusSeconds(callIsSlow ? 0 : readings.getCount());
+            Uninterruptibly.sleep(Duration.ofMillis(callIsSlow ? 600 : 0));
             readings.countDown();
             return Optional.of(read);
           }
