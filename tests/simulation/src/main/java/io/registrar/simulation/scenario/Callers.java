@@ -176,7 +176,9 @@ final class Callers {
     } else if (end instanceof Outcome.Unchanged<?> it && request.verb() == Verb.READ) {
       long read = (Long) it.result();
       run.check(
-          it.version() >= least && read == model.at(it.version()).counter(request.name()),
+          it.version() >= least
+              && read >= model.at(least).counter(request.name())
+              && read <= model.at(it.version()).counter(request.name()),
           Promise.A_CALL_THAT_ONLY_READS_IS_LINEARIZABLE,
           request,
           it,

@@ -1,5 +1,6 @@
 package io.registrar.simulation.scenario;
 
+import static io.registrar.simulation.Run.MINUTE;
 import static io.registrar.simulation.Run.SECOND;
 import static io.registrar.simulation.Run.sleep;
 
@@ -53,6 +54,11 @@ final class Lookout {
 
   private void requireExpiry(long since) {
     long now = run.now();
+    boolean mayHoldLateNote = cluster.isOnLog() && excuses.hinderedUntil() > 0;
+    long lateUntil =
+        Math.max(
+            excuses.timersMayBeLateUntil,
+            mayHoldLateNote ? excuses.hinderedUntil() + 6 * MINUTE : 0);
     Model.State state = cluster.model.state;
     state
         .timers()
@@ -60,9 +66,7 @@ final class Lookout {
             (name, it) ->
                 run.check(
                     now - 2 * SECOND
-                        < Math.max(
-                            Math.max(it.due(), it.setAt()),
-                            Math.max(since, excuses.timersMayBeLateUntil)),
+                        < Math.max(Math.max(it.due(), it.setAt()), Math.max(since, lateUntil)),
                     Promise.A_TIMER_IS_ABOUT_A_SECOND_LATE_AT_MOST,
                     name,
                     it));

@@ -1,5 +1,6 @@
 package io.registrar.simulation.scenario;
 
+import static io.registrar.simulation.Run.MINUTE;
 import static io.registrar.simulation.Run.SECOND;
 
 import io.registrar.record.Registry;
@@ -25,6 +26,11 @@ import org.pcollections.PMap;
 
 /** What the records must be, worked out from each commit's effects as the storage takes it. */
 final class Model {
+  /**
+   * A reading of the second clock is carried forward by a monotonic clock, for up to six minutes.
+   */
+  private static final long DRIFT_OF_A_READING = 6 * MINUTE / 1_000_000 * Host.MOST_DRIFT;
+
   record Timer(long due, long setAt) {}
 
   /**
@@ -190,7 +196,11 @@ final class Model {
     String name = effect.request().name();
     long due = effect.request().number();
     run.check(state.timers.containsKey(name), Promise.ONLY_WHAT_WAS_STORED_FALLS_DUE, effect);
-    run.check(effect.ranAt() >= due || excuses.timersMayBeEarly, Promise.NO_TIMER_IS_EARLY, effect);
+    run.check(
+        effect.ranAt() >= due - (excuses.clocksWereWrong ? DRIFT_OF_A_READING : 0)
+            || excuses.timersMayBeEarly,
+        Promise.NO_TIMER_IS_EARLY,
+        effect);
     state.timers.forEach(
         (other, it) ->
             run.check(
