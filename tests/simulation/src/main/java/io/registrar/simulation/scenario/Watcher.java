@@ -84,8 +84,9 @@ final class Watcher {
   private void apply(Watch.Event<Item> event, Schema schema) {
     Watch.Update<Item> update = event.update();
     run.note(event.reset() ? "watch reset" : "watch event", update.version());
+    boolean ofAnotherRegistry = !position.startsWith(event.position().split(":", -1)[0]);
     run.check(
-        update.version() >= version,
+        update.version() >= version || (ofAnotherRegistry && event.reset()),
         Promise.A_WATCH_NEVER_GOES_BACK,
         version,
         update.version(),
