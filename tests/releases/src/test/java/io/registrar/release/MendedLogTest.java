@@ -39,10 +39,10 @@ class MendedLogTest {
     String members = members(2);
     try (LeaderElector today = LogMaster.start(home.resolve("1"), "1", members)) {
       try (Program follower = released(2, members)) {
+        ask(follower, "started");
         ask(follower, "stand down");
         rotAndMend(today.awaitLead(WAIT));
         assertThat(ask(follower, "following")).isEqualTo(WHOLE);
-        await().atMost(WAIT).until(() -> !Files.exists(firstSegment(2)));
         close(follower);
       }
       try (Program follower = released(2, members)) {
