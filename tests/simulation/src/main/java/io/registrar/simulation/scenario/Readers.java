@@ -1,5 +1,7 @@
 package io.registrar.simulation.scenario;
 
+import static io.registrar.simulation.Run.MINUTE;
+
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.Registry;
 import io.registrar.simulation.Promise;
@@ -79,7 +81,9 @@ final class Readers {
                   why instanceof SocketException
                       || !at.serves()
                       || cluster.newest > at.program.version()
-                      || start < cluster.excuses.hinderedUntil()
+                      || start
+                          < cluster.excuses.hinderedUntil()
+                              + (model.backend.hasHeadLookup() ? 0 : 2 * MINUTE)
                       || timeout.toSeconds() < 2;
               run.check(
                   excused,

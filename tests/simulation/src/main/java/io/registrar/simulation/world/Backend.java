@@ -12,6 +12,13 @@ public interface Backend {
   /** Whether it gives the leader a second clock. */
   boolean hasClock();
 
+  /**
+   * Without this, readers of the current records share one read, for as long as its caller waits.
+   */
+  default boolean hasHeadLookup() {
+    return true;
+  }
+
   /** What the flags of a process say that starts on this host now. */
   StorageSource flagsFor(Host host);
 

@@ -50,6 +50,11 @@ public final class Database implements Backend {
   }
 
   @Override
+  public boolean hasHeadLookup() {
+    return traits.hasHeadLookup;
+  }
+
+  @Override
   public StorageSource flagsFor(Host host) {
     return server.from(host);
   }
