@@ -69,16 +69,19 @@ final class Growth {
 
   /** All that the elector holds, its records included, through the product and the collections. */
   private static long objectsOf(LeaderElector elector) {
-    // All identity hashes are equal here, so only an ordered walk of arrays could be quick.
-    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    // All identity hashes are equal here, so one set of all objects would be too slow.
+    Map<String, Set<Object>> seen = new HashMap<>();
     Deque<Object> left = new ArrayDeque<>(List.of(elector));
     while (!left.isEmpty()) {
       Object next = left.remove();
-      if (!next.getClass().getName().startsWith("io.registrar.simulation") && seen.add(next)) {
+      String type = next.getClass().getName();
+      if (!type.startsWith("io.registrar.simulation")
+          && seen.computeIfAbsent(type, any -> Collections.newSetFromMap(new IdentityHashMap<>()))
+              .add(next)) {
         referencesOf(next).filter(Objects::nonNull).forEach(left::add);
       }
     }
-    return seen.size();
+    return seen.values().stream().mapToLong(Set::size).sum();
   }
 
   private static Stream<Object> referencesOf(Object holder) {
